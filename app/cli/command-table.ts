@@ -98,6 +98,7 @@ const { 'with-stdin': _withStdin, ...runOptions } = upOptions;
 /** With a command, `drill services` also takes the options of `run`. */
 export const serviceDrillOptions = {
   service: repeatableOption('NAME', 'services: waits for this service, and judges only the named ones'),
+  unchecked: repeatableOption('NAME', 'services: lets this service pass although its results cannot be checked'),
   'max-wait': valueOption('TIME', 'services: fails a service whose wait was certainly longer, such as 20s'),
   strict: flagOption('services: fails a service that certainly wrote duplicates'),
   cluster: valueOption('NAME', 'services: the local cluster to drill (default: $HIGHWATER_CLUSTER)'),

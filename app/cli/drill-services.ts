@@ -39,6 +39,7 @@ export async function drillServices(args: string[], io = createStdioConsole()): 
   const maxWaitMs = durationOption(parsed, 'max-wait');
   const criteria = {
     names: [...(parsed.values.service ?? [])],
+    unchecked: [...(parsed.values.unchecked ?? [])],
     isStrict: parsed.values.strict === true,
     ...(maxWaitMs !== undefined && { maxWaitMs }),
   };
@@ -85,6 +86,7 @@ async function drillCommand(
     service: _service,
     'max-wait': _maxWait,
     strict: _strict,
+    unchecked: _unchecked,
     report: _report,
     junit: _junit,
     ...others

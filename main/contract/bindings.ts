@@ -108,6 +108,7 @@ export const bindings = {
   'failure.repeat': [],
   'serviceDrill.start': [],
   'serviceDrill.stop': [],
+  'serviceDrill.leaveUnchecked': [],
   'serviceDrill.delete': [],
   'producers.repeatFailure': [],
   'producers.stopRepetition': [],

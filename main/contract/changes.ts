@@ -253,6 +253,7 @@ const effects = {
   'failure.repeat': 'change',
   'serviceDrill.start': 'change',
   'serviceDrill.stop': 'change',
+  'serviceDrill.leaveUnchecked': 'change',
   'serviceDrill.delete': 'change',
   'producers.repeatFailure': 'change',
   'producers.stopRepetition': 'change',

@@ -4,7 +4,7 @@
 import type { Interval } from '../core/interval.ts';
 import type { BrokerEngineView } from '../core/settings/broker-engine.ts';
 import type { ProducerOutcome } from './producer-fix.ts';
-import type { InputComparison } from './unanswered-inputs.ts';
+import type { ComparisonObstacle, InputComparison } from './unanswered-inputs.ts';
 import type { Wait } from './waits.ts';
 
 /** The kinds of failure, in the order in which they run. */
@@ -28,6 +28,14 @@ export type DrilledProducer = {
   readonly fixAdvice?: string;
 };
 
+/**
+ * The time at which a service ended. An `early` one did so before the first failure, and a `brief` one was a command that
+ * ran only for moments. `failure` is the index of the latest failure that had begun.
+ */
+export type Ending =
+  | { readonly kind: 'early' | 'brief' }
+  | { readonly kind: 'during' | 'after'; readonly failure: number };
+
 export type DrilledService = {
   /** Identifies the service within its drill, because a name can change when another process appears. */
   readonly id: number;
@@ -35,8 +43,13 @@ export type DrilledService = {
   readonly readTopics: readonly string[];
   readonly writtenTopics: readonly string[];
   readonly processIds: readonly number[];
-  /** An `absent` service was named, but never connected. One that has `ended` did so while the cluster was healthy. */
+  /** An `absent` service was named, but never connected. If one has `ended`, no failure is known to be the cause. */
   readonly presence: 'present' | 'absent' | 'ended';
+  readonly ending?: Ending;
+  /** Set if an absent service is declared in the project file, and is not running. */
+  readonly isStopped?: true;
+  /** Set if its process is unknown, as in a container. Unrelated programs can share a `defaultId`. */
+  readonly knownOnlyBy?: 'ownId' | 'defaultId';
   readonly hadTraffic: boolean;
   /** Set while the cluster has recovered from a failure, and the drill still waits for this service. */
   readonly isAwaited?: true;
@@ -45,8 +58,10 @@ export type DrilledService = {
   /** Set if it only reads without a group, so that the brokers cannot show whether it continued. */
   readonly isUnobservable: boolean;
   readonly producers: readonly DrilledProducer[];
-  /** Null if its inputs cannot be compared with its results. */
+  /** Null if its inputs have not been compared with its results. */
   readonly inputs: InputComparison | null;
+  /** The reason why `inputs` is null. Absent if the service reads nothing, or if no comparison has been tried. */
+  readonly obstacle?: ComparisonObstacle;
   /** For each failure, the results that it wrote for inputs that already had one. Null or absent if they cannot be counted. */
   readonly repeatedResults?: readonly number[] | null;
 };
@@ -64,10 +79,18 @@ export type ServiceEffect = {
   readonly lost: Interval | null;
   readonly duplicated: Interval | null;
   readonly fetchedAgain: Interval | null;
+  /** The writes that a broker rejected, and that were not seen again. Absent if there are none. */
+  readonly rejected?: Interval;
+  /** Set if the failure's result warns that sends may have expired in the service. */
+  readonly mayHaveExpired?: true;
   readonly waitedMs: Wait;
+  /** Set if the pause lasted well beyond the repair. */
+  readonly isPauseLong?: true;
   /** The number of its processes that exited. */
   readonly exitCount: number;
   readonly absence: Absence | null;
+  /** The partitions that it stopped reading while it still read others, as `topic-partition`. */
+  readonly abandonedPartitions?: readonly string[];
   /** The measured advice for a long wait at a replaced leader, as complete sentences. */
   readonly waitAdvice: string | null;
 };
@@ -75,9 +98,16 @@ export type ServiceEffect = {
 export type DrilledFailure = PlannedFailure & {
   /** The runs of its results. The first one has the failure itself. */
   readonly runIds: readonly string[];
-  /** The figures of an `interrupted` failure are lower bounds. */
-  readonly state: 'running' | 'finished' | 'interrupted';
+  /**
+   * The figures of an `interrupted` failure are lower bounds. Highwater's own observations had a gap in an `unobserved`
+   * one, which therefore has counts of records, but neither pauses nor absences.
+   */
+  readonly state: 'running' | 'finished' | 'interrupted' | 'unobserved';
   readonly effects: readonly ServiceEffect[];
+  /** The acknowledged records that were certainly lost, and that no service is known to have written. Absent if none were. */
+  readonly unattributedLost?: number;
+  /** The time from its start until the services were ready for the next failure. Absent until then. */
+  readonly durationMs?: number;
 };
 
 export type DrillCriteria = {
@@ -87,16 +117,32 @@ export type DrillCriteria = {
   readonly maxWaitMs: number | null;
   /** Whether certain duplicates fail their service. */
   readonly isStrict: boolean;
+  /** The services that may pass although their results cannot be compared with their inputs. */
+  readonly unchecked: readonly string[];
+  /** Set if the drill is from a version that needed no such acceptance, so that no later drill inherits it. */
+  readonly isUncheckedImplied?: true;
+  /** The declared services that only make traffic, and are never judged. Absent if there are none. */
+  readonly traffic?: readonly string[];
+};
+
+/** The part of an earlier drill that a drill repeats: the failures in which these services failed or were undecided. */
+export type DrillRepetition = {
+  readonly drillId: string;
+  readonly failures: readonly (PlannedFailure & { readonly names: readonly string[] })[];
 };
 
 export type ServiceDrill = {
   readonly drillId: string;
   readonly startedWallMs: number;
   readonly elapsedMs: number;
-  readonly phase: 'waiting' | 'failing' | 'recovering' | 'over';
+  readonly phase: 'waiting' | 'failing' | 'recovering' | 'concluding' | 'over';
   readonly profile: 'laptop' | 'kafka';
   readonly engine: BrokerEngineView | undefined;
   readonly criteria: DrillCriteria;
+  /** Set if the drill repeats only a part of another, so that it cannot pass. */
+  readonly repetition?: DrillRepetition;
+  /** The mean duration of a failure in the previous drill, from which the time that is left is estimated. */
+  readonly usualFailureMs?: number;
   /** The kinds of failure that apply to this cluster. */
   readonly kinds: readonly FailureKind[];
   readonly services: readonly DrilledService[];
@@ -108,7 +154,7 @@ export type ServiceDrill = {
   readonly problem: string | null;
 };
 
-/** `previous` is the latest earlier drill that finished a failure. */
+/** `previous` is the drill that this one repeats in part, or else the latest whole drill that ran to its end. */
 export type ComparedDrill = { readonly drill: ServiceDrill; readonly previous: ServiceDrill | null };
 
 /** A preview of a drill, which has not failed anything yet, with the reasons why it cannot start. */

@@ -8,8 +8,15 @@ export type UnansweredInputs = {
   readonly count: number;
   /** The further inputs without a result, which are not counted because their results may still arrive. */
   readonly awaited: number;
-  /** The first inputs without a result. It can be longer than `count`, because a lost result does not name its input. */
+  /**
+   * The first inputs without a result. It can be longer than `count`, because a lost result does not name its input. A
+   * comparison by count cannot tell which inputs they are.
+   */
   readonly places: readonly InputPlace[];
+  /** Set if a comparison by count found more results than inputs. A further result can then hide a missing one. */
+  readonly hasFurtherResults?: true;
+  /** The further results that neither a retry nor an input that was fetched again explains. Absent if there are none. */
+  readonly surplus?: number;
 };
 
 export type InputComparison = {
@@ -18,10 +25,23 @@ export type InputComparison = {
    * Otherwise the missing results are thin evidence.
    */
   readonly isCertain: boolean;
+  /** Set if the keys do not identify the inputs, so that the figures are numbers of missing results. */
+  readonly isByCount?: true;
   readonly inputTopics: readonly string[];
+  /** The other topics from which it read records during the drill. Absent if there are none. */
+  readonly uncomparedTopics?: readonly string[];
   readonly outputTopics: readonly string[];
   /** One entry for each failure so far. */
   readonly failures: readonly UnansweredInputs[];
 };
+
+/**
+ * The reasons why a service that reads has no comparison:
+ * - `noResults`: it writes nothing to Kafka
+ * - `irregular`: its inputs do not all have the same number of results while the brokers are healthy
+ * - `tooLarge`: it has more records than a comparison covers
+ * - `unreadable`: a log could not be read, or retention or compaction has removed results
+ */
+export type ComparisonObstacle = 'noResults' | 'irregular' | 'tooLarge' | 'unreadable';
 
 export const inputPlacesMax = 1000;

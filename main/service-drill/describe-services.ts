@@ -1,23 +1,24 @@
 // Turns the watched services into the rows of a drill.
 
 import type { ObservedProducer } from '../contract/observed-producers.ts';
-import type { DrilledProducer, DrilledService } from '../contract/service-drill.ts';
+import type { DrillCriteria, DrilledProducer, DrilledService } from '../contract/service-drill.ts';
 import { nameWriter } from '../contract/service-views.ts';
+import type { ClusterView } from '../contract/views.ts';
+import { isDefaultClientId } from '../core/clients/client-libraries.ts';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../core/partitions/internal-topics.ts';
 import { dialects } from '../producers/common/dialects.ts';
-import type { WatchedService } from './service-watcher.ts';
+import type { WatchedService } from './watched-service.ts';
 
-/** Returns the services that the drill judges. Without names, it leaves out the one-off commands that `isHarmed` does not need. */
+/** Returns the services that the drill judges. Without names, it leaves out the one-off commands that only read. */
 export function selectServices(
   all: readonly WatchedService[],
-  names: readonly string[],
-  isHarmed: (service: WatchedService) => boolean = () => false,
+  { names, traffic = [] }: DrillCriteria,
 ): WatchedService[] {
-  if (names.length > 0) return all.filter(({ name }) => names.includes(name));
-  return all.filter((service) => {
-    const usesTopics = service.readTopics.size + service.writtenTopics.size + service.groups.size > 0;
-    const isOneOff = service.process?.isFinishedCommand === true && !service.writes.isSteady;
-    return usesTopics && (!isOneOff || isHarmed(service));
+  const candidates = all.filter(({ name }) => !traffic.includes(name));
+  if (names.length > 0) return candidates.filter(({ name }) => names.includes(name));
+  return candidates.filter(({ writtenTopics, readTopics, groups, process }) => {
+    const isReader = readTopics.size + groups.size > 0 && process?.isFinishedCommand !== true;
+    return writtenTopics.size > 0 || isReader;
   });
 }
 
@@ -47,6 +48,10 @@ export function listProducersOf({ name }: WatchedService, observed: readonly Obs
   return (running.length > 0 ? running : own).map(toDrilledProducer);
 }
 
+/** A group identifies its readers, but writers without a process are told apart only by their client ids. */
+const hasSharedWriter = ({ writtenTopics, name }: WatchedService): boolean =>
+  writtenTopics.size > 0 && isDefaultClientId(name);
+
 export function describeService(service: WatchedService, facts: Partial<DrilledService>): DrilledService {
   const list = (topics: ReadonlySet<string>): string[] => [...topics].filter((each) => !isInternalTopic(each)).sort();
   return {
@@ -55,16 +60,32 @@ export function describeService(service: WatchedService, facts: Partial<DrilledS
     writtenTopics: list(service.writtenTopics),
     processIds: service.process?.processIds ?? [],
     presence: 'present',
+    ...(service.process === null && { knownOnlyBy: hasSharedWriter(service) ? 'defaultId' : 'ownId' }),
     hadTraffic: service.hadTraffic,
     isUnobservable: service.isUnobservable,
     ...facts,
   };
 }
 
-/** Adds a row for each named service that has not connected. */
-export function withAbsent(services: readonly DrilledService[], names: readonly string[]): DrilledService[] {
-  const missing = [...new Set(names)].filter((name) => services.every((each) => each.name !== name));
-  return [...services, ...missing.map((name, index) => describeAbsent(name, -1 - index))];
+/** Adds a row for each service that has not connected, and is named, or without names, declared in the project file. */
+export function withAbsent(
+  services: readonly DrilledService[],
+  criteria: DrillCriteria,
+  view: ClusterView,
+): DrilledService[] {
+  const { names, traffic = [] } = criteria;
+  const declared = (view.declaredServices ?? []).filter(({ name }) => !traffic.includes(name));
+  const expected = new Set(names.length > 0 ? names : declared.map(({ name }) => name));
+  const missing = [...expected].filter((name) => services.every((each) => each.name !== name));
+  const absent = missing.map((name, index): DrilledService => {
+    const processIds = declared.find((each) => each.name === name)?.processIds;
+    return {
+      ...describeAbsent(name, -1 - index),
+      processIds: processIds ?? [],
+      ...(processIds?.length === 0 && { isStopped: true }),
+    };
+  });
+  return [...services, ...absent];
 }
 
 function describeAbsent(name: string, id: number): DrilledService {

@@ -7,24 +7,31 @@ import type { EndpointHandlers } from '../contract/host.ts';
 import {
   canLoseRecords,
   type ComparedDrill,
-  type DrillCriteria,
   type ServiceDrill,
   type ServiceDrillPlan,
 } from '../contract/service-drill.ts';
 import { healingAdvice, isClusterHealthy, listWeaknesses } from './cluster-fitness.ts';
+import { measureUsualFailureMs } from './common/failure-words.ts';
+import { planRepetition } from './common/repetition.ts';
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
 import type { ServiceDrillArchive } from './drill-archive.ts';
-import { createDrill, ServiceDrillRun, type DrillEnvironment } from './drill-run.ts';
-import { Coverage } from './plan-failures.ts';
+import type { ServiceDrillEnvironment } from './drill-environment.ts';
+import { ServiceDrillRun } from './drill-run.ts';
+import { Coverage, listFailureKinds } from './plan-failures.ts';
 import { ServiceWatcher } from './service-watcher.ts';
 
-type Options = DrillEnvironment & {
+type Options = ServiceDrillEnvironment & {
   readonly jobs: JobRunner;
   readonly archive: ServiceDrillArchive;
   /** Quick rejoin shortens waits that Apache Kafka would not shorten. */
   readonly withoutQuickRejoin: (run: () => Promise<void>) => Promise<void>;
+  /** Lists the declared services that only make traffic. */
+  readonly listTraffic: () => readonly string[];
   readonly push: (drill: ComparedDrill) => void;
 };
+
+const listAccepted = (drill: ServiceDrill | undefined): readonly string[] =>
+  drill === undefined || drill.criteria.isUncheckedImplied ? [] : drill.criteria.unchecked;
 
 export class ServiceDrillService {
   readonly #options: Options;
@@ -36,7 +43,7 @@ export class ServiceDrillService {
 
   handlers() {
     return {
-      'serviceDrill.plan': ({ names = [] }) => this.#plan({ names, maxWaitMs: null, isStrict: false }),
+      'serviceDrill.plan': (input) => this.#plan(input),
       'serviceDrill.start': (input) => this.#start(input),
       'serviceDrill.stop': () => this.#options.jobs.stop('serviceDrill'),
     } satisfies Partial<EndpointHandlers>;
@@ -48,34 +55,70 @@ export class ServiceDrillService {
     return this.#options.jobs.stop('serviceDrill');
   }
 
-  async #plan(criteria: DrillCriteria): Promise<ServiceDrillPlan> {
-    const { clock, listProducers } = this.#options;
+  /** Returns a drill that has not begun, and has neither services nor a plan. */
+  #create(input: InputOf<'serviceDrill.start'>, traffic: readonly string[]): ServiceDrill {
+    const { clock, archive } = this.#options;
+    const view = this.#options.view();
+    const earlier = archive.store.list();
+    const { names = [], maxWaitMs = null, isStrict = false, unchecked = listAccepted(earlier[0]) } = input;
+    const startedWallMs = Math.round(clock.wallMs());
+    const profile = view.profile ?? 'laptop';
+    const usualFailureMs = earlier.values().map(measureUsualFailureMs).find(Boolean);
+    const drill: ServiceDrill = {
+      drillId: `services.${startedWallMs}`,
+      startedWallMs,
+      criteria: { names, maxWaitMs, isStrict, unchecked, ...(traffic.length > 0 && { traffic }) },
+      profile,
+      engine: view.engine,
+      kinds: listFailureKinds(view),
+      ...(usualFailureMs !== undefined && { usualFailureMs }),
+      phase: 'waiting',
+      elapsedMs: 0,
+      services: [],
+      failures: [],
+      upcoming: [],
+      problem: null,
+    };
+    if (input.repeats === undefined) return drill;
+    const repeated = archive.store.get(input.repeats).drill;
+    const repetition = planRepetition(repeated);
+    if (repetition === null) throw new ClusterError('UNKNOWN_RUN', 'that drill has no failure to repeat');
+    const kinds = repeated.kinds.filter((kind) => repetition.failures.some((each) => each.kind === kind));
+    const { isUncheckedImplied: _, ...criteria } = { ...repeated.criteria, unchecked: listAccepted(repeated) };
+    return { ...drill, criteria, repetition, kinds };
+  }
+
+  async #plan(input: InputOf<'serviceDrill.start'>): Promise<ServiceDrillPlan> {
+    const { clock, listProducers, listTraffic, connections } = this.#options;
     const observed = await listProducers();
-    const [view, nowMs, watcher] = [this.#options.view(), clock.monotonicMs(), new ServiceWatcher()];
+    const drill = this.#create(input, listTraffic());
+    const { criteria, repetition } = drill;
+    const [view, nowMs, watcher] = [this.#options.view(), clock.monotonicMs(), new ServiceWatcher(connections)];
     watcher.observe(view, nowMs);
     watcher.assumeReads(view, nowMs);
-    const watched = selectServices(watcher.services, criteria.names);
+    const watched = selectServices(watcher.services, criteria);
     const services = watched.map((each) => describeService(each, { producers: listProducersOf(each, observed) }));
     const ofHealth = isClusterHealthy(view) ? [] : [`The cluster is not healthy. First ${healingAdvice}.`];
-    const upcoming = new Coverage().plan(watched, view, nowMs);
+    const repeated = repetition?.failures.map(({ kind, brokerIds }) => ({ kind, brokerIds }));
+    const hasLostBroker = repeated
+      ?.flatMap((each) => each.brokerIds)
+      .some((id) => view.brokers.every((each) => each.id !== id));
+    const ofBrokers = hasLostBroker ? ['A broker of that drill has been removed. Run a whole drill instead.'] : [];
+    const upcoming = repeated ?? new Coverage().plan(watched, view, nowMs);
     return {
-      drill: {
-        ...createDrill(view, criteria, clock.wallMs()),
-        services: withAbsent(services, criteria.names),
-        upcoming,
-      },
+      drill: { ...drill, services: withAbsent(services, criteria, view), upcoming },
       // The services that no name selects are not judged, and their topics need not survive.
       obstacles: this.#options.jobs.isRunning('serviceDrill')
         ? ['Another drill of your services is running.']
-        : [...listWeaknesses(view, listUsedTopics(watched)), ...ofHealth],
+        : [...listWeaknesses(view, listUsedTopics(watched)), ...ofHealth, ...ofBrokers],
     };
   }
 
   async #start(input: InputOf<'serviceDrill.start'>): Promise<ComparedDrill> {
     const { jobs, archive, withoutQuickRejoin, push } = this.#options;
     const { store } = archive;
-    const { names = [], maxWaitMs = null, isStrict = false, confirmed } = input;
-    const { drill, obstacles } = await this.#plan({ names, maxWaitMs, isStrict });
+    const { confirmed } = input;
+    const { drill, obstacles } = await this.#plan(input);
     jobs.requireFree('serviceDrill');
     if (obstacles.length > 0) throw new ClusterError('CLUSTER_UNFIT', obstacles.join(' ').replace(/\.$/, ''));
     if (drill.services.some((each) => canLoseRecords(each) && confirmed?.includes(each.name) === false))

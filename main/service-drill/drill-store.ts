@@ -5,6 +5,7 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ComparedDrill, ServiceDrill } from '../contract/service-drill.ts';
 import { DiskError, type Disk } from '../runtime/runtime.ts';
 import { interruptDrill } from './common/verdict.ts';
+import { upgradeServiceDrill, type StoredServiceDrill } from './upgrade-service-drill.ts';
 
 export const keptDrillsMax = 10;
 
@@ -42,13 +43,23 @@ export class ServiceDrillStore {
     this.#latest = drill;
     const stored = drill.phase === 'over' ? drill : interruptDrill(drill, 'Highwater ended during the drill.');
     try {
-      // The cluster's directory may have been deleted or moved, and must not be created again.
-      if (!this.#disk.isDirectory(this.#directory.slice(0, this.#directory.lastIndexOf('/')))) return;
-      this.#disk.makeDirectory(this.#directory);
-      this.#disk.writeFileAtomic(this.#pathOf(drill.drillId), Buffer.from(JSON.stringify({ format, ...stored })));
+      this.#write(stored);
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
     }
+  }
+
+  /** Replaces a drill that is over. Throws DiskError if it cannot be saved. */
+  replace(drill: ServiceDrill): void {
+    this.#write(drill);
+    if (this.#latest?.drillId === drill.drillId) this.#latest = drill;
+  }
+
+  #write(drill: ServiceDrill): void {
+    // The cluster's directory may have been deleted or moved, and must not be created again.
+    if (!this.#disk.isDirectory(this.#directory.slice(0, this.#directory.lastIndexOf('/')))) return;
+    this.#disk.makeDirectory(this.#directory);
+    this.#disk.writeFileAtomic(this.#pathOf(drill.drillId), Buffer.from(JSON.stringify({ format, ...drill })));
   }
 
   /** Newest first. If a drill's file is damaged, the runs of its failures are listed on their own. */
@@ -74,7 +85,10 @@ export class ServiceDrillStore {
         `there is no drill ${drillId}`,
         `a cluster keeps its last ${keptDrillsMax}`,
       );
-    const previous = drills.slice(index + 1).find(({ failures }) => failures.some(({ state }) => state === 'finished'));
+    const repeatedId = drill.repetition?.drillId;
+    const previous = drills
+      .slice(index + 1)
+      .find((each) => (repeatedId === undefined ? isWhole(each) : each.drillId === repeatedId));
     return { drill, previous: previous ?? null };
   }
 
@@ -91,13 +105,16 @@ export class ServiceDrillStore {
     try {
       const text = Buffer.from(this.#disk.readFile(`${this.#directory}/${name}`)).toString('utf8');
       const { format: _, ...drill } = v.parse(fileSchema, JSON.parse(text));
-      return drill as unknown as ServiceDrill;
+      return upgradeServiceDrill(drill as unknown as StoredServiceDrill);
     } catch (error) {
       if (error instanceof DiskError || error instanceof SyntaxError || v.isValiError(error)) return null;
       throw error;
     }
   }
 }
+
+const isWhole = ({ problem, repetition, failures }: ServiceDrill): boolean =>
+  problem === null && repetition === undefined && failures.length > 0;
 
 /** Whether a run began during a drill, and so belongs to it. That includes a consumer's session that the drill made expire. */
 export const isRunOf = (drill: ServiceDrill, { startedWallMs }: { readonly startedWallMs: number }): boolean =>

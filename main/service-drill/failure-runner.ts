@@ -28,6 +28,8 @@ export type Outage = {
   /** The first repair waits until other brokers lead these partitions, and then for `holdMs`. */
   readonly partitions: readonly Pick<PartitionView, 'topic' | 'partition'>[];
   readonly holdMs: number;
+  /** Polled after the failover. The first repair begins as soon as it returns true, even if `holdMs` has not passed. */
+  readonly mayEndEarly?: () => boolean;
   /** The run whose failure this one repeats. */
   readonly link: RepetitionLink | null;
   /** Called just before the first repair. */
@@ -74,8 +76,8 @@ export class FailureRunner {
   }
 
   /** Returns the results of the episodes that have begun since the attempt did, oldest first. */
-  listResults({ startMs }: Attempt): readonly FailureResultView[] {
-    return (this.#control.view().results ?? []).filter(({ episode }) => episode.startMs >= startMs - roundingMs);
+  listResults({ startMs }: Attempt, view = this.#control.view()): readonly FailureResultView[] {
+    return (view.results ?? []).filter(({ episode }) => episode.startMs >= startMs - roundingMs);
   }
 }
 
@@ -147,6 +149,14 @@ async function applyOutage(control: FailureControl, outage: Outage, signal: Abor
     while (clock.monotonicMs() < deadlineMs && isPending()) await pause(clock, failoverWait.pollMs);
   }
 
+  async function hold(): Promise<void> {
+    const { holdMs, mayEndEarly } = outage;
+    if (mayEndEarly === undefined) return waitAtMost(clock, holdMs, aborted);
+    const deadlineMs = clock.monotonicMs() + holdMs;
+    while (clock.monotonicMs() < deadlineMs && !signal.aborted && !mayEndEarly())
+      await pause(clock, failoverWait.pollMs);
+  }
+
   const startMs = clock.monotonicMs();
   try {
     for (const step of steps) {
@@ -154,7 +164,7 @@ async function applyOutage(control: FailureControl, outage: Outage, signal: Abor
       if (step === firstRepair) {
         // A failover can take longer than the first time, for example if this broker is also the active controller.
         await waitForPartitions(({ leader }) => signal.aborted || !brokerIds.includes(leader));
-        await waitAtMost(clock, outage.holdMs, aborted);
+        await hold();
         outage.beforeRepair?.();
       }
       if (signal.aborted) break;

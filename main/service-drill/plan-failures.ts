@@ -6,7 +6,7 @@ import type { ClusterView } from '../contract/views.ts';
 import { partitionName } from '../core/ids.ts';
 import { transactionsTopic } from '../core/partitions/internal-topics.ts';
 import { listSharedRacks } from './cluster-fitness.ts';
-import type { WatchedGroup, WatchedService } from './service-watcher.ts';
+import type { Activity, WatchedGroup, WatchedService } from './watched-service.ts';
 
 /** One way in which a service depends on the cluster. The failure of any one of its brokers tests it. */
 export type Dependency = {
@@ -27,9 +27,9 @@ export const activeMs = 45_000;
 export function listDependencies(service: WatchedService, view: ClusterView, nowMs: number): Dependency[] {
   const partitions = new Map(view.partitions.map((each) => [partitionName(each.topic, each.partition), each]));
   const isActive = (lastMs: number): boolean => lastMs > nowMs - activeMs;
-  const findLeaders = (progress: ReadonlyMap<string, number>): Dependency['brokers'] => {
+  const findLeaders = (progress: Activity['partitions']): Dependency['brokers'] => {
     const leaders = new Map<number, string[]>();
-    for (const [name, lastMs] of progress) {
+    for (const [name, { lastMs }] of progress) {
       const leader = partitions.get(name)?.leader;
       if (leader !== undefined && isActive(lastMs)) leaders.set(leader, [...(leaders.get(leader) ?? []), name]);
     }
@@ -193,7 +193,9 @@ export function planConfirmation(
   repeatCount: number,
 ): PlannedFailure[] {
   for (const comparison of comparisons) {
-    const harmful = (comparison?.failures ?? []).filter(({ count }) => count > 0);
+    // A further failure adds nothing to the certainty of a count.
+    if (comparison === null || comparison.isByCount) continue;
+    const harmful = comparison.failures.filter(({ count }) => count > 0);
     const isRefuted = repeatCount > 0 && harmful.at(-1)?.failure !== earlier.length - 1;
     const [worst] = harmful.toSorted((one, other) => other.count - one.count);
     const failure = worst && earlier[worst.failure];

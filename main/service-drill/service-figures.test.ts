@@ -20,7 +20,7 @@ const checkout = {
 function watch(...serviceWrites: object[]) {
   const groups = [{ groupId: 'carts', members: [], partitions: [] }];
   const view = { partitions: [], groups, services: [checkout], serviceWrites } as unknown as ClusterView;
-  const watcher = new ServiceWatcher();
+  const watcher = new ServiceWatcher({ isConnected: () => true });
   watcher.observe(view, 0);
   const exposure = new ServiceExposure(watcher.services[0] ?? expect.fail('no service'), [1], view, 0);
   return {

@@ -4,14 +4,15 @@ import type { ClientResult, FailureResultView } from '../contract/episode-views.
 import type { ServiceEffect } from '../contract/service-drill.ts';
 import { findLikelyMs } from '../contract/waits.ts';
 import { atLeast, between, mayBePositive, sumIntervals, unknown, type Interval } from '../core/interval.ts';
+import { isLongPause, warnsOfFailedSends } from '../results/claims/stated-wait.ts';
 import { findLongestWait } from './common/figures.ts';
 import type { ServiceExposure } from './service-exposure.ts';
-import type { WatchedService } from './service-watcher.ts';
+import type { WatchedService } from './watched-service.ts';
 
 type Figures = Pick<
   ServiceEffect,
-  'lost' | 'duplicated' | 'fetchedAgain' | 'waitedMs' | 'exitCount' | 'hasLostCoordinator'
->;
+  'lost' | 'duplicated' | 'fetchedAgain' | 'waitedMs' | 'exitCount' | 'hasLostCoordinator' | 'rejected'
+> & { readonly isPauseLong: boolean; readonly mayHaveExpired: boolean };
 
 const isRowOf = (service: WatchedService, { role, name }: ClientResult): boolean =>
   role === 'group' ? service.groups.has(name) : role === 'producer' && name === service.name;
@@ -43,11 +44,14 @@ export function selectFigures(
       ? null
       : limit(sumIntervals(results.map((result) => countRecords(result, service, measure))));
   const unmeasured = areReadsMeasured ? [] : [atLeast(0)];
-  const exits = results
-    .flatMap(({ claims = [] }) => claims)
-    .filter(
-      ({ measure, subject }) => measure === 'exits' && subject.kind === 'service' && subject.name === service.name,
-    );
+  const claims = results
+    .flatMap((result) => result.claims ?? [])
+    .filter(({ subject }) => 'name' in subject && subject.name === service.name);
+  // A job that recurs exits without any failure.
+  const exits = claims.filter(({ measure }) => measure === 'exits' && !service.isRecurring);
+  const ofWrites = claims.filter(({ subject }) => subject.kind === 'producer');
+  const rejections = ofWrites.filter(({ measure, cause }) => measure === 'rejected' && cause !== null);
+  const rejected = sumIntervals(rejections.map(({ bounds }) => bounds));
   const repeats = [...rows.flatMap((row) => row.fetchedAgain ?? []), ...unmeasured];
   const fetchedAgain = service.groups.size === 0 ? null : limit(sumIntervals(repeats));
   const duplicated = count('duplicated');
@@ -56,8 +60,27 @@ export function selectFigures(
     // The logs show the copies of a retry. A result that is written again for a repeated input looks like a new record.
     duplicated: duplicated && fetchedAgain && mayBePositive(fetchedAgain) ? atLeast(duplicated.least) : duplicated,
     fetchedAgain,
+    ...(mayBePositive(rejected) && { rejected }),
+    mayHaveExpired: ofWrites.some((claim) => claim.measure === 'failed' && warnsOfFailedSends(claim)),
+    isPauseLong: rows.some(isLongPause),
     waitedMs: limit(findLongestWait([...rows.map(({ pauseMs }) => pauseMs), ...unmeasured])),
     hasLostCoordinator: exposure.hasLostCoordinator(longest?.role === 'group' ? longest.name : null),
     exitCount: exits.reduce((sum, { bounds }) => sum + bounds.least, 0),
   };
+}
+
+/** Returns the records that were certainly lost, are in no service's figures, and may belong to a judged service. */
+export function countUnattributedLoss(
+  results: readonly FailureResultView[],
+  effects: readonly ServiceEffect[],
+  judgedIds: readonly number[],
+): number {
+  const sumLeast = (figures: readonly (Interval | null | undefined)[]): number =>
+    figures.reduce((sum, figure) => sum + (figure?.least ?? 0), 0);
+  const ofDemo = results.flatMap(({ clients }) => clients.filter(({ role }) => role === 'workload'));
+  const known = sumLeast([...effects, ...ofDemo].map(({ lost }) => lost));
+  const mayBeJudged =
+    judgedIds.length === effects.length ||
+    effects.some(({ serviceId, lost }) => judgedIds.includes(serviceId) && lost !== null && lost.most !== lost.least);
+  return mayBeJudged ? Math.max(0, sumLeast(results.map(({ totals }) => totals?.lost)) - known) : 0;
 }

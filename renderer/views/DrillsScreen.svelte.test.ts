@@ -43,6 +43,7 @@ async function readCells(service: string): Promise<string[]> {
   const row = await screen.findByRole('row', { name: new RegExp(`^${service}`) });
   return within(row)
     .getAllByRole('cell')
+    .slice(1)
     .map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
 }
 
@@ -75,7 +76,7 @@ test('progress fills the cells, compares them with the previous drill, and can b
   engine.push('serviceDrill.progress', { drill: runningDrill, previous: failedDrill });
   await screen.findByRole('region', { name: 'Brokers and partitions' });
   expect(readVerdict()).toMatch(/failure \d+ of about \d+\..*The total can change/s);
-  expect((await readCells('OrderService')).slice(2)).toEqual(['Nothing lost, was 99 waited 15.6 s', 'Running…']);
+  expect((await readCells('OrderService')).slice(2)).toEqual(['Nothing lost, was 99 paused 16 s', 'Running…']);
   await user.click(await findButton('Stop and repair'));
   await waitFor(() => expect(readVerdict()).toContain('The drill was stopped.'));
 });
@@ -83,8 +84,8 @@ test('progress fills the cells, compares them with the previous drill, and can b
 test('the result names the profile, and each cell opens its run', async () => {
   renderDrills([failedDrill]);
   expect(await readCells('audit')).toEqual(Array(4).fill('Not tested no traffic'));
-  expect(readVerdict()).toMatch(/2 of your services lose records.*4 m 40 s.*short timeouts/s);
-  const link = screen.getByRole('link', { name: 'Open the run: notifier, A broker crashes' });
+  expect(readVerdict()).toMatch(/2 of your 4 services lose records.*4 m 40 s.*short timeouts/s);
+  const link = screen.getByRole('link', { name: 'Open the run: notifier, Crash' });
   expect(link.getAttribute('href')).toBe('#/drills/runs/failure.1');
 });
 
@@ -122,6 +123,33 @@ test('Show the fix opens the producer, and the command for CI names the project 
   expect(location.hash).toBe('#/producers?producer=OrderService&topic=orders&losses=3');
 });
 
+test('each row has its verdict, worst first, and one click leaves a service unchecked', async () => {
+  const drills = [failedDrill];
+  const leave = ({ names: unchecked }: { names: string[] }) => {
+    drills[0] = { ...failedDrill, criteria: { ...failedDrill.criteria, unchecked } };
+    return null;
+  };
+  const { user } = renderDrills(drills, { handlers: { 'serviceDrill.leaveUnchecked': leave } });
+  const readVerdicts = () =>
+    screen.getAllByRole('rowheader').map((header) => header.nextElementSibling?.textContent.trim());
+  expect((await readCells('notifier'))[0]).toBe('Not checked paused 2 s');
+  expect(readVerdicts()).toEqual(['Failed', 'Failed', 'Undecided', 'Not tested']);
+  await user.click(await findButton('Leave unchecked'));
+  await findButton('Require a check');
+  expect(readVerdicts()).toEqual(['Failed', 'Failed', 'Passed', 'Not tested']);
+  await user.click(await findButton('Run it in CI'));
+  await screen.findByText(/--unchecked notifier/);
+});
+
+test('Repeat what failed starts a repetition of the shown drill', async () => {
+  const start = () => ({ drill: plannedDrill, previous: failedDrill });
+  const { user, engine } = renderDrills([failedDrill], { handlers: { 'serviceDrill.start': start } });
+  await user.click(await findButton('Repeat what failed…'));
+  await screen.findByText('OrderService can lose records that it writes to orders.');
+  await user.click(await findButton('Start the drill'));
+  await waitFor(() => expect(engine.inputsOf('serviceDrill.start')).toMatchObject([{ repeats: failedDrill.drillId }]));
+});
+
 test('a drill that cannot be read is an error, and not an empty table', async () => {
   renderDrills([failedDrill], { hash: '#/drills/services/services.1' });
   await screen.findByText(/there is no such drill/i);
@@ -146,7 +174,7 @@ test('Runs has one entry for a drill, which is deleted as a whole', async () => 
   const drills = [failedDrill];
   const handlers = { 'failure.list': () => [], 'serviceDrill.delete': () => (drills.pop(), null) };
   const { user, engine } = renderDrills(drills, { hash: '#/drills/runs', handlers });
-  await screen.findByRole('row', { name: /^Drill of your services.*Failed.*2 of your services lose records/ });
+  await screen.findByRole('row', { name: /^Drill of your services.*Failed.*2 of your 4 services lose records/ });
   await user.click(await findButton('Delete this run…'));
   await user.click(await findButton('Delete'));
   await screen.findByText('No runs yet');

@@ -22,6 +22,7 @@ export function hostSimulatedFailures(cluster: SimulatedCluster) {
     directory,
     runs,
     jobs: new JobRunner(),
+    listDeclared: () => [],
     push: () => undefined,
     handlers: () => actions,
   });

@@ -1,6 +1,7 @@
 // Drills simulated services, and holds each verdict to their own counts and to the brokers' logs.
 
 import { expect, test } from 'vitest';
+import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import type { InputOf } from '../../main/contract/contract.ts';
 import type { ServiceDrill } from '../../main/contract/service-drill.ts';
 import { openFailureRunStore } from '../../main/host/failure-runs/failure-runs.ts';
@@ -8,10 +9,13 @@ import { SimulatedCluster, type SimulatedClusterOptions } from '../../main/host/
 import { listChanges } from '../../main/service-drill/common/changes.ts';
 import { describeDrill, describePlan } from '../../main/service-drill/common/headline.ts';
 import { summarizeDrill } from '../../main/service-drill/common/reports.ts';
+import { buildDrillTable } from '../../main/service-drill/common/table.ts';
+import { countReadableRecords } from '../../main/service-drill/inputs/read-logs.ts';
 import { hostSimulatedFailures } from './hosted-failures.ts';
 import { LogWitness } from './statements/log-witness.ts';
 import { Reader } from './statements/readers.ts';
 import type { WriterPlan } from './statements/scenario.ts';
+import { TransactionSender } from './statements/transaction-sender.ts';
 import { toProgram } from './statements/with-services.ts';
 import { Writer } from './statements/writers.ts';
 
@@ -41,10 +45,11 @@ async function launch(options: Partial<SimulatedClusterOptions> = {}) {
     runUntil,
     finish: () => runUntil(({ phase }) => phase === 'over'),
     start: (input: InputOf<'serviceDrill.start'> = {}) => cluster.settle(handlers['serviceDrill.start'](input)),
-    async write(name: string, settings: Partial<WriterPlan> = {}) {
+    /** Without a name, the process is hidden, as in a container. */
+    async write(name: string | undefined, settings: Partial<WriterPlan> = {}) {
       const runtime = cluster.createClientRuntime(toProgram(name));
       const plan: WriterPlan = {
-        application: name,
+        ...(name !== undefined && { application: name }),
         clientId: 'producer-1',
         library: 'java',
         topic: 'orders',
@@ -95,7 +100,7 @@ test('a producer with acks=1 fails with the loss that the logs show, and the dri
   expect(verdictsOf(drill)).toEqual({
     checkout: 'failed',
     billing: 'passed',
-    shipping: 'passed',
+    shipping: 'undecided',
     migration: 'notTested',
     audit: 'notTested',
   });
@@ -105,8 +110,14 @@ test('a producer with acks=1 fails with the loss that the logs show, and the dri
     least: lost,
     most: lost,
   });
-  expect(describeDrill(drill).detail).toBe(`checkout lost ${lost} acknowledged records.`);
-  expect(listChanges(drill)[0]).toMatchObject({ service: { name: 'checkout' }, action: { kind: 'fix' } });
+  expect(describeDrill(drill).detail).toContain(`checkout lost ${lost} acknowledged records. shipping is undecided.`);
+  expect(describeDrill(drill).detail).toContain('migration was not tested (ended before the first failure).');
+  expect(listChanges(drill)[0]?.subjects).toMatchObject([{ service: { name: 'checkout' }, action: { kind: 'fix' } }]);
+  app.handlers['serviceDrill.leaveUnchecked']({ drillId: drill.drillId, names: ['shipping'], isUnchecked: true });
+  expect(verdictsOf(app.handlers['serviceDrill.get']({ drillId: drill.drillId }).drill).shipping).toBe('passed');
+  expect((await app.cluster.settle(app.handlers['serviceDrill.plan']({}))).drill.criteria.unchecked).toEqual([
+    'shipping',
+  ]);
 
   const view = app.cluster.view();
   const coordinator = view.groups.find(({ groupId }) => groupId === 'shipping-group')?.coordinator;
@@ -151,9 +162,9 @@ test('a service fails if it exits, stops writing or stops reading during a failu
       .services.flatMap(({ verdict, reason }) => (verdict === 'failed' ? reason : []))
       .sort(),
   ).toEqual([
-    'crashing exited and did not come back.',
-    'silent stopped writing and did not come back.',
-    'stalled stopped reading and did not come back.',
+    'crashing exited after a restart of broker 1, and did not come back.',
+    'silent stopped writing after a restart of broker 1, and did not come back.',
+    'stalled stopped reading after a restart of broker 1, and did not come back.',
   ]);
   expect(verdictsOf(drill)).toMatchObject({ source: 'undecided', restarted: 'undecided' });
 });
@@ -163,7 +174,7 @@ test('a transactional service meets every failure at its coordinator, a shared r
   const ledger = await app.write('ledger', { topic: 'refunds', transactions: 'commit' });
   app.read('letters', 'orders', ledger.runtime);
   await app.write('unnamed', { acks: 1, isIdempotent: false, intervalMs: 55_000 });
-  await app.start({ names: ['ledger'] });
+  await app.start({ names: ['ledger'], unchecked: ['ledger'] });
   const drill = await app.finish();
   const { partitions, serviceWrites } = app.cluster.view();
   const [index] = serviceWrites?.find(({ service }) => service === 'ledger')?.transactionPartitions ?? [];
@@ -195,19 +206,136 @@ test('a stop repairs the failure and gives no pass, and so does the file that a 
   });
 });
 
-test.each([
-  ['a sleep', 'The computer slept during the drill.'],
-  ['another failure', 'Another failure overlapped with one of the drill.'],
-])('%s ends the drill without a verdict', async (event, problem) => {
+test('another failure ends the drill without a verdict', async () => {
   const app = await launch();
   const { supervisor } = app.cluster;
   await app.write('checkout');
   await app.start();
   await app.runUntil(isInFirstFailure);
-  if (event === 'a sleep') supervisor.record({ kind: 'cluster.suspended', durationMs: 60_000 });
-  else await app.cluster.settle(supervisor.pause(3).then(() => supervisor.resume(3)));
+  await app.cluster.settle(supervisor.pause(3).then(() => supervisor.resume(3)));
+  const problem = 'Another failure overlapped with one of the drill.';
   expect(summarizeDrill(await app.finish())).toMatchObject({ verdict: 'undecided', problem });
   expect(app.cluster.view().brokers.map(({ process }) => process)).toEqual(['running', 'running', 'running']);
+});
+
+test('a failure with a gap in the observations is tried once more, and a second gap blames no service', async () => {
+  const app = await launch();
+  const suspendIn = async (count: number) => {
+    await app.runUntil(({ phase, failures }) => phase === 'failing' && failures.length === count);
+    app.cluster.supervisor.record({ kind: 'cluster.suspended', durationMs: 60_000 });
+  };
+  await app.write('checkout');
+  const silent = await app.write('silent');
+  await app.start();
+  await suspendIn(1);
+  await suspendIn(3);
+  await app.cluster.settle(silent.writer.end());
+  await suspendIn(4);
+  const drill = await app.finish();
+  expect(drill.failures.map(({ brokerIds, state }) => `${brokerIds.join()} ${state}`)).toEqual([
+    '1 unobserved',
+    '1 finished',
+    '2 unobserved',
+    '2 unobserved',
+  ]);
+  expect(drill.problem).toMatch(/^The computer was busy or asleep/);
+  expect(verdictsOf(drill)).toEqual({ checkout: 'undecided', silent: 'undecided' });
+  expect(app.cluster.view().brokers.map(({ process }) => process)).toEqual(['running', 'running', 'running']);
+});
+
+test('a failure ends early once every service works again, and an exit in it is described by its time', async () => {
+  const app = await launch();
+  await app.write('checkout', { intervalMs: 100 });
+  const crashing = await app.write('crashing');
+  await app.start();
+  const failing = await app.runUntil(isInFirstFailure);
+  const repaired = await app.runUntil(({ phase }) => phase === 'recovering');
+  expect(repaired.elapsedMs - failing.elapsedMs).toBeLessThan(9000);
+  await app.runUntil(({ failures }) => failures.length === 2);
+  crashing.exit();
+  await app.cluster.world.runFor(4000);
+  await app.cluster.settle(app.handlers['serviceDrill.stop']());
+  expect(summarizeDrill(await app.finish()).services).toContainEqual(
+    expect.objectContaining({ verdict: 'undecided', reason: 'crashing ended during a restart of broker 2.' }),
+  );
+});
+
+test('a repetition runs only the failures that did harm, shows the fix, and is no pass', async () => {
+  const app = await launch();
+  const unsafe = await app.write('checkout', { acks: 1, isIdempotent: false, topic: 'refunds' });
+  await app.start();
+  const first = await app.finish();
+  unsafe.exit();
+  await app.write('checkout', { topic: 'refunds' });
+  await app.cluster.world.runFor(5000);
+  await app.start({ repeats: first.drillId });
+  const compared = app.handlers['serviceDrill.get']({ drillId: (await app.finish()).drillId });
+  const harmful = first.failures.filter(({ effects }) => effects.some(({ lost }) => lost?.most !== 0));
+  expect(compared.drill.failures.map(({ kind }) => kind)).toEqual(harmful.map(({ kind }) => kind));
+  expect(buildDrillTable(compared).rows).toMatchObject([
+    {
+      label: 'Partly tested',
+      cells: harmful.map(({ effects }) => ({ text: `Nothing lost, was ${effects[0]?.lost?.least}` })),
+    },
+  ]);
+  expect(summarizeDrill(compared.drill).verdict).toBe('undecided');
+});
+
+test('no doubtful service passes, a job that has finished is not blamed, and one that recurs is tested', async () => {
+  const app = await launch();
+  const { world } = app.cluster;
+  const settings = { topic: 'refunds', intervalMs: 300 };
+  const impatient = await app.write('impatient', {
+    ...settings,
+    library: 'librdkafka',
+    requestTimeoutMs: 1000,
+    intervalMs: 80,
+    deliveryTimeoutMs: 1100,
+  });
+  await app.write('patient', settings);
+  await app.write(undefined, { ...settings, clientId: 'rdkafka' });
+  const seed = await app.write(undefined, { ...settings, clientId: 'seed' });
+  await app.start();
+  await app.runUntil(({ elapsedMs }) => elapsedMs > 8000);
+  seed.exit();
+  const crashed = await app.write('crashed', settings);
+  await world.runFor(2000);
+  crashed.exit();
+  while (app.handlers['serviceDrill.list']()[0]?.phase !== 'over') {
+    const job = await app.write('job', settings);
+    await world.runFor(3000);
+    await app.cluster.settle(job.writer.end());
+    job.exit();
+    await world.runFor(3000);
+  }
+  expect((await app.finish()).problem).toBeNull();
+  expect(impatient.writer.writes.map(({ outcome }) => outcome).join()).toMatch(/abandoned|rejected/);
+  const verdicts = verdictsOf(await app.finish());
+  expect(verdicts).toMatchObject({
+    impatient: 'undecided',
+    patient: 'passed',
+    rdkafka: 'undecided',
+    seed: 'notTested',
+    crashed: 'notTested',
+  });
+  expect(verdicts.job).toMatch(/passed|undecided/);
+});
+
+test('markers and aborted records are not readable', async () => {
+  const { cluster } = await launch();
+  const runtime = cluster.createClientRuntime();
+  const client = new ClusterClient({ runtime, bootstrap: cluster.bootstrap, clientId: 'ledger' });
+  await cluster.settle(client.refresh(['refunds']));
+  const ignore = () => undefined;
+  const plan = { clientId: 'ledger', topic: 'refunds', requestTimeoutMs: 3000 };
+  const sender = new TransactionSender(plan, runtime.clock, client, ignore, ignore);
+  await cluster.settle(sender.start());
+  for (const isCommitted of [false, false, true, false])
+    await cluster.settle(sender.send(0, { key: null, value: Buffer.from('a refund') }, isCommitted));
+  await cluster.world.runFor(1000);
+  const count = (from: number) =>
+    cluster.settle(countReadableRecords(client, { topic: 'refunds', partition: 0, from, until: 8 }, 3));
+  expect([await count(0), await count(5)]).toEqual([1, 0]);
 });
 
 test('a topic that cannot survive a failure is reported before any broker fails, even if its service starts late', async () => {

@@ -3,18 +3,20 @@
 import type { ComparedDrill } from '../../../main/contract/service-drill.ts';
 import { formatBrokerEngine } from '../../../main/core/settings/broker-engine.ts';
 import { formatDuration } from '../../../main/core/text/format.ts';
-import { listChanges } from '../../../main/service-drill/common/changes.ts';
+import type { DrillCell } from '../../../main/service-drill/common/cells.ts';
+import { listChanges, nameServices } from '../../../main/service-drill/common/changes.ts';
 import { describeProfile } from '../../../main/service-drill/common/failure-words.ts';
 import { describeDrill } from '../../../main/service-drill/common/headline.ts';
-import { buildDrillTable, type DrillCell } from '../../../main/service-drill/common/table.ts';
+import { formatAdvice } from '../../../main/service-drill/common/reports.ts';
+import { buildDrillTable } from '../../../main/service-drill/common/table.ts';
 import { formatTable } from './table.ts';
 import { escapeToOneLine } from './terminal.ts';
 
-const verdictWords = { passed: 'passed', failed: 'failed', undecided: 'undecided', notTested: 'not tested' };
 /** The marks replace the colors of the app. */
 const marks: Partial<Record<DrillCell['tone'], string>> = {
   unharmed: '✓ ',
   improved: '✓ ',
+  undecided: '? ',
   degraded: '! ',
   lost: '✗ ',
 };
@@ -25,19 +27,22 @@ export function formatServiceDrill(compared: ComparedDrill): string {
   const headline = [title, detail].filter(Boolean).map(escapeToOneLine).join('\n');
   if (drill.failures.length === 0) return `\n${headline}`;
   const { columns, rows } = buildDrillTable(compared);
-  const lines = rows.flatMap(({ service, verdict, cells }) => [
+  const lines = rows.flatMap(({ service, label, cells }) => [
     [service.name, ...cells.map(({ tone, text }) => (marks[tone] ?? '') + text)],
-    [`  ${verdictWords[verdict]}`, ...cells.map((cell) => (cell.detail === null ? '' : `  ${cell.detail}`))],
+    [`  ${label?.toLowerCase() ?? ''}`, ...cells.map((cell) => (cell.detail === null ? '' : `  ${cell.detail}`))],
   ]);
   const table = formatTable(
     ['', ...columns.map((each) => each.title)],
     [['', ...columns.map((each) => each.detail)], ...lines],
   );
-  const changes = listChanges(drill).flatMap(({ service, observation, settings, advice }) => [
-    `  ${service.name}: ${observation}`,
-    ...settings.map((line) => `    + ${line}`),
-    ...(advice === null ? [] : [`    ${advice}`]),
-  ]);
+  const changes = listChanges(drill).flatMap((change) => {
+    const advice = formatAdvice(change);
+    return [
+      `  ${nameServices(change)}: ${change.observation}`,
+      ...change.settings.map((line) => `    + ${line}`),
+      ...(advice === null ? [] : [`    ${advice}`]),
+    ];
+  });
   const facts = `The drill took ${formatDuration(drill.elapsedMs)} on ${formatBrokerEngine(drill.engine)}. ${describeProfile(drill)}`;
   const sections = [
     headline,

@@ -122,7 +122,11 @@ export class KnownProducers implements ProducerAccount {
 
   /** `untilMs` is the end of the period whose evidence is needed. */
   isBehind(nowMs: number, untilMs = nowMs): boolean {
-    if (Math.min(this.#held.oldestMs, this.#directory.pendingSinceMs) <= untilMs) return true;
+    return Math.min(this.#held.oldestMs, this.#directory.pendingSinceMs) <= untilMs || this.areReportsOverdue(nowMs);
+  }
+
+  /** Whether the latest report of a healthy broker is too old to describe the present. */
+  areReportsOverdue(nowMs: number): boolean {
     return [...this.#reportedMs].some(
       ([id, atMs]) => nowMs - atMs > reportAgeMsMax && this.#surroundings.isHealthy(id),
     );

@@ -192,6 +192,17 @@ export class ServiceDirectory {
     return process !== undefined && process.exitedMs !== null && process.openConnections === 0;
   }
 
+  /** Whether a client id has an open connection to any broker. */
+  isConnected(clientId: string): boolean {
+    return this.#open.values().some((each) => each.clientId === clientId);
+  }
+
+  /** Whether a member last joined or sent its heartbeats on a connection to this broker that is still open. */
+  isMemberAt(memberId: string, brokerId: number): boolean {
+    const connection = this.#memberConnections.get(memberId);
+    return this.#open.entries().some(([key, each]) => each === connection && key.startsWith(`${brokerId} `));
+  }
+
   /** Returns the groups for whose members `identifyMember` may have changed since the last call. */
   takeChangedGroups(): readonly string[] {
     const groupIds = [...this.#changedGroups];

@@ -8,12 +8,16 @@ const drillId = v.pipe(v.string(), v.regex(/^services\.\d+$/));
 
 export const serviceDrillEndpointInputs = {
   /** Describes the drill that would run now. With `names`, it covers only those services. */
-  'serviceDrill.plan': v.object({ names: v.optional(names) }),
+  'serviceDrill.plan': v.object({ names: v.optional(names), repeats: v.optional(drillId) }),
   /** Starts a drill, which reports on the channel `serviceDrill.progress`. */
   'serviceDrill.start': v.object({
     names: v.optional(names),
     maxWaitMs: v.optional(v.pipe(v.number(), v.minValue(0))),
     isStrict: v.optional(v.boolean()),
+    /** The services whose results need not be compared. By default, they are those of the latest drill. */
+    unchecked: v.optional(names),
+    /** Runs only the failures of this drill in which a service failed or was undecided, with that drill's criteria. */
+    repeats: v.optional(drillId),
     /** The services whose risk of a loss the user has confirmed. If another one is now at risk, the drill does not start. */
     confirmed: v.optional(names),
   }),
@@ -22,6 +26,8 @@ export const serviceDrillEndpointInputs = {
   /** Lists the drills, newest first, including one that is running. */
   'serviceDrill.list': v.object({}),
   'serviceDrill.get': v.object({ drillId }),
+  /** Accepts that a finished drill did not check the results of a service, or withdraws that. Later drills inherit it. */
+  'serviceDrill.leaveUnchecked': v.object({ drillId, names, isUnchecked: v.boolean() }),
   /** Deletes a finished drill together with the runs of its failures. */
   'serviceDrill.delete': v.object({ drillId }),
   'serviceDrill.report': v.object({ drillId, form: v.picklist(['html', 'json', 'junit']) }),
@@ -33,6 +39,7 @@ export type ServiceDrillEndpointOutputs = {
   'serviceDrill.stop': null;
   'serviceDrill.list': readonly ServiceDrill[];
   'serviceDrill.get': ComparedDrill;
+  'serviceDrill.leaveUnchecked': null;
   'serviceDrill.delete': null;
   'serviceDrill.report': { readonly fileName: string; readonly text: string };
 };

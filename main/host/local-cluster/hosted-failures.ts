@@ -6,6 +6,7 @@ import type { ClusterDirectory } from '../../cluster/supervisor/cluster-director
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
+import type { DeclaredService } from '../../contract/declared-services.ts';
 import type { RepetitionLink } from '../../contract/failure-runs.ts';
 import type { SeenProducer } from '../../contract/observed-producers.ts';
 import type { ComparedDrill } from '../../contract/service-drill.ts';
@@ -15,6 +16,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { ServiceDrillService } from '../../service-drill/drill-service.ts';
 import { FailureRunner, type FailureControl } from '../../service-drill/failure-runner.ts';
 import { InputComparer } from '../../service-drill/inputs/input-comparer.ts';
+import { countReadableRecords } from '../../service-drill/inputs/read-logs.ts';
 import { Repetitions } from '../../service-drill/repeat/repetitions.ts';
 import type { FailureRuns } from '../failure-runs/failure-runs.ts';
 import type { ClusterViewPublisher } from './cluster-view-publisher.ts';
@@ -27,10 +29,12 @@ type Options = Pick<FailureControl, 'handlers'> & {
   readonly directory: ClusterDirectory;
   readonly publisher: ClusterViewPublisher;
   readonly runs: FailureRuns;
+  readonly listDeclared: () => readonly DeclaredService[];
   readonly push: (drill: ComparedDrill) => void;
 };
 
-export function hostFailures({ runtime, jobs, supervisor, directory, publisher, runs, handlers, push }: Options) {
+export function hostFailures(options: Options) {
+  const { runtime, jobs, supervisor, directory, publisher, runs, handlers, push } = options;
   const { clock } = runtime;
   const client = new ClusterClient({
     runtime,
@@ -52,6 +56,10 @@ export function hostFailures({ runtime, jobs, supervisor, directory, publisher, 
     archive: runs.serviceDrills,
     restoreLeaders: () => supervisor.restorePreferredLeaders(),
     withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
+    connections: supervisor.view.clients.services,
+    isViewBehind: () => supervisor.view.producers.areReportsOverdue(clock.monotonicMs()),
+    countReadable: (range, countMax) => countReadableRecords(client, range, countMax),
+    listTraffic: () => options.listDeclared().flatMap(({ name, isTraffic }) => (isTraffic ? name : [])),
     createComparer: () => new InputComparer({ client, clock }),
     push,
   });

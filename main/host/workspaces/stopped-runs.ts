@@ -18,7 +18,7 @@ type RunHandlers = Pick<
   EndpointHandlers,
   | `drill.${'list' | 'check' | 'grammar' | 'runs' | 'get' | 'report' | 'deleteRun'}`
   | `failure.${'list' | 'get' | 'delete'}`
-  | `serviceDrill.${'list' | 'get' | 'delete' | 'report'}`
+  | `serviceDrill.${'list' | 'get' | 'leaveUnchecked' | 'delete' | 'report'}`
 >;
 
 const clustersMax = 100;
@@ -62,6 +62,7 @@ export class StoppedRuns {
       'failure.get': (input) => opened()['failure.get'](input),
       'serviceDrill.list': (input) => opened()['serviceDrill.list'](input),
       'serviceDrill.get': (input) => opened()['serviceDrill.get'](input),
+      'serviceDrill.leaveUnchecked': (input) => opened()['serviceDrill.leaveUnchecked'](input),
       'serviceDrill.delete': (input) => opened()['serviceDrill.delete'](input),
       'serviceDrill.report': (input) => opened()['serviceDrill.report'](input),
       'failure.records': (input) =>

@@ -2,130 +2,176 @@
 
 import type { DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
 import { formatList, plural } from '../../core/text/format.ts';
-import { quoteShellWord } from '../../core/text/quote-shell-word.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
-import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
+import { listEncounters, sumFigures } from './figures.ts';
 import { findWorstEncounter, wordFinding } from './finding-words.ts';
+import { isLeftUnchecked, listFindings, type Finding } from './findings.ts';
+import { findDoubt, type Doubt } from './reasons.ts';
 import { sortServices } from './table.ts';
-import { isTested, listFindings, weights, type Finding } from './verdict.ts';
+import { isTested } from './verdict.ts';
+
+export type ChangeAction =
+  /** `lossCount` is the number of failures in which the service lost records. */
+  | { readonly kind: 'fix'; readonly producerKey: string; readonly lossCount: number }
+  | { readonly kind: 'inputs'; readonly count: number }
+  | { readonly kind: 'run'; readonly runId: string };
 
 export type DrillChange = {
-  readonly service: DrilledService;
-  readonly tone: 'lost' | 'degraded';
+  /** The services that have this cause in common, each with the way to its evidence. */
+  readonly subjects: readonly { readonly service: DrilledService; readonly action: ChangeAction | null }[];
+  /** `lost` is certain harm, `undecided` is a doubt, `degraded` is amber, and `muted` is a choice of the user. */
+  readonly tone: (typeof tones)[number];
   readonly observation: string;
   /** Lines of a configuration, or of code, that the fix adds. */
   readonly settings: readonly string[];
   readonly advice: string | null;
-  readonly action:
-    /** `lossCount` is the number of failures in which the service lost records. */
-    | { readonly kind: 'fix'; readonly producerKey: string; readonly lossCount: number }
-    | { readonly kind: 'inputs'; readonly count: number }
-    | { readonly kind: 'run'; readonly runId: string }
-    | null;
+  /** Whether the services can be left unchecked, or have been. */
+  readonly unchecking: 'offered' | 'accepted' | null;
 };
 
-type Content = Omit<DrillChange, 'service' | 'tone'>;
+const tones = ['lost', 'undecided', 'degraded', 'muted'] as const;
+
+/** The entry of one service. Entries that differ only in the service, its predicate and its action are merged. */
+type Entry = Pick<DrillChange, 'tone' | 'settings' | 'advice' | 'unchecking'> & {
+  readonly service: DrilledService;
+  readonly cause: string;
+  readonly predicate: string;
+  /** A sentence that follows the observation, and holds for every service with this cause. */
+  readonly explanation: string | null;
+  readonly action: ChangeAction | null;
+};
+type Content = Partial<Entry>;
+
+const repeatAdvice = 'Kafka delivers at least once, so handling a record twice must be harmless.';
 
 /** Returns the fix of a producer that Producers judges to have this outcome, or null if the service has none. */
-function describeFix(
-  { producers }: DrilledService,
-  outcome: 'loses' | 'duplicates',
-  lead: string,
-  lossCount = 0,
-): Content | null {
+function findFix({ producers }: DrilledService, outcome: 'loses' | 'duplicates', lossCount = 0): Content | null {
   const producer = producers.find((each) => each.outcome === outcome);
   if (producer === undefined) return null;
-  const action = { kind: 'fix', producerKey: producer.key, lossCount } as const;
-  const { reason, fixLines: settings, fixAdvice: advice = null } = producer;
-  return { observation: `${lead} ${reason}`, settings, advice, action };
+  const { key: producerKey, reason: explanation, fixLines: settings, fixAdvice: advice = null } = producer;
+  return { explanation, settings, advice, action: { kind: 'fix', producerKey, lossCount } };
 }
 
-function describeInputs({ inputs }: DrilledService, encounters: readonly Encounter[]): Content {
-  const count = sumFigures(encounters).withoutResult?.least ?? 0;
-  const [from, to] = [formatList(inputs?.inputTopics ?? []), formatList(inputs?.outputTopics ?? [])];
-  return {
-    observation: `It committed ${plural(count, 'record')} of ${from} whose ${count === 1 ? 'key has' : 'keys have'} no result in ${to}.`,
-    settings: [],
-    advice: inputs?.isCertain
-      ? 'Its sends may have failed. Commit an input only after its result is acknowledged.'
-      : 'That is too little evidence to blame the failures, because a filter can do the same.',
-    action: { kind: 'inputs', count },
-  };
+function findEvidence({ inputs }: DrilledService, finding: Finding): ChangeAction | null {
+  const count = sumFigures(finding.encounters).withoutResult?.least ?? 0;
+  if (finding.kind === 'withoutResult' && !inputs?.isByCount) return { kind: 'inputs', count };
+  const [runId] = findWorstEncounter(finding)?.failure.runIds ?? [];
+  return runId === undefined ? null : { kind: 'run', runId };
 }
 
-function describeFinding(service: DrilledService, finding: Finding, encounters: readonly Encounter[]): Content {
-  if (finding.kind === 'withoutResult') return describeInputs(service, encounters);
-  const { predicate } = wordFinding(finding, encounters);
-  // Idempotence prevents only the copies of a retry.
-  const isRepeat = finding.kind === 'duplicated' && encounters.some(({ hasRepeatedResults }) => hasRepeatedResults);
-  const isOfRecords = !isRepeat && ['lost', 'mayHaveLost', 'duplicated'].includes(finding.kind);
-  const fix = isOfRecords
-    ? describeFix(
-        service,
-        finding.kind === 'duplicated' ? 'duplicates' : 'loses',
-        `It ${predicate}.`,
-        encounters.filter(({ lost }) => isPositive(lost)).length,
-      )
-    : null;
-  if (fix !== null) return fix;
-  const worst = findWorstEncounter(finding, encounters);
-  const [runId] = worst?.failure.runIds ?? [];
-  const action = runId === undefined ? null : ({ kind: 'run', runId } as const);
-  if (isRepeat) {
-    const advice = 'These are further results for inputs that already had one, so its readers must tolerate them.';
-    return { observation: `It ${predicate}.`, settings: [], advice, action };
+function adviseOn(service: DrilledService, finding: Finding, predicate: string): Content | null {
+  const { kind, encounters } = finding;
+  const worst = findWorstEncounter(finding);
+  switch (kind) {
+    case 'lost':
+      return findFix(service, 'loses', encounters.length);
+    case 'withoutResult':
+      return { advice: 'Its sends may have failed. Commit an input only after its result is acknowledged.' };
+    case 'absence':
+      return { advice: 'Its own log may show the error.' };
+    case 'duplicated':
+      // Idempotence prevents only the copies of a retry.
+      return encounters.some(({ hasRepeatedResults }) => hasRepeatedResults)
+        ? { advice: 'These are further results for inputs that already had one, so its readers must tolerate them.' }
+        : findFix(service, 'duplicates');
+    case 'fetchedAgain':
+      return { predicate: `${predicate}, and may have handled them twice`, advice: repeatAdvice };
+    case 'wait': {
+      if (worst === undefined) return null;
+      const { failure, hasLostCoordinator, waitAdvice: advice } = worst;
+      const coordinator = hasLostCoordinator ? `, in which its coordinator ${kindWords[failure.kind].event}` : '';
+      return { predicate: `${predicate} after ${nameFailure(failure)}${coordinator}`, advice };
+    }
+    case 'exits':
+      return { predicate: `${predicate}, and was started again`, advice: 'Its own log may show the error.' };
+    default:
+      return null;
   }
-  // A count covers several failures, whereas a wait or an absence belongs to one.
-  if (worst === undefined || (finding.kind !== 'wait' && finding.kind !== 'absence'))
-    return { observation: `It ${predicate}.`, settings: [], advice: null, action };
-  const coordinator =
-    finding.kind === 'wait' && worst.hasLostCoordinator
-      ? `, in which its coordinator ${kindWords[worst.failure.kind].event}`
-      : '';
-  return {
-    observation: `It ${predicate} after ${nameFailure(worst.failure)}${coordinator}.`,
-    settings: [],
-    advice: finding.kind === 'wait' ? worst.waitAdvice : 'Its own log may show the error.',
-    action,
+}
+
+function describeDoubt(
+  service: DrilledService,
+  { cause, predicate, step, canBeLeftUnchecked, finding }: Doubt,
+): Content {
+  const fix = cause === 'mayHaveLost' ? findFix(service, 'loses') : null;
+  const action = finding && findEvidence(service, finding);
+  return { cause, predicate, advice: step, action, unchecking: canBeLeftUnchecked ? 'offered' : null, ...fix };
+}
+
+function listEntries(drill: ServiceDrill, service: DrilledService): Entry[] {
+  const toEntry = (tone: Entry['tone'], content: Content | null): Entry => {
+    const empty = {
+      cause: '',
+      predicate: '',
+      explanation: null,
+      settings: [],
+      advice: null,
+      action: null,
+      unchecking: null,
+    };
+    return { ...empty, service, tone, ...content };
   };
-}
-
-/** The worst comes first. */
-export function listChanges(drill: ServiceDrill): DrillChange[] {
-  const entries = sortServices(drill).flatMap((service) => {
-    const encounters = listEncounters(drill, service);
-    const isFinished = encounters.every(({ failure }) => failure.state === 'finished');
-    // An interrupted failure leaves every loss unknown, which is no reason to change the service.
-    const findings = listFindings(drill, service, encounters).filter(
-      ({ kind, weight }) => (weight === 'fails' || isTested(service)) && (kind !== 'mayHaveLost' || isFinished),
-    );
-    // The fix for a failed service changes its waits too, so those are left for the next drill.
-    const causes = findings.filter(
-      ({ kind, weight }) => kind !== 'wait' || weight === 'fails' || findings[0]?.weight !== 'fails',
-    );
-    const contents = causes.map((each) => ({ weight: each.weight, ...describeFinding(service, each, encounters) }));
-    const wasLucky = isTested(service) && sumFigures(encounters).lost?.most === 0;
-    const risk = wasLucky ? describeFix(service, 'loses', 'It lost nothing this time, but it can.') : null;
-    return [...contents, ...(risk ? [{ weight: 'amber', ...risk } as const] : [])].map((each) => ({
-      service,
-      ...each,
-    }));
+  const encounters = listEncounters(drill, service);
+  const findings = listFindings(drill, service, encounters);
+  const hasFailed = findings[0]?.weight === 'fails';
+  // The fix for a failed service changes its pauses too, so those are left for the next drill.
+  const isListed = ({ kind, weight }: Finding): boolean =>
+    weight === 'fails' || (weight === 'amber' && isTested(service) && (kind !== 'wait' || !hasFailed));
+  const entries = findings.filter(isListed).map((finding) => {
+    const { predicate } = wordFinding(service, finding);
+    const content = { cause: finding.kind, predicate, action: findEvidence(service, finding) };
+    return toEntry(finding.weight === 'fails' ? 'lost' : 'degraded', {
+      ...content,
+      ...adviseOn(service, finding, predicate),
+    });
   });
-  return entries
-    .sort((one, other) => weights.indexOf(one.weight) - weights.indexOf(other.weight))
-    .map(({ weight, ...entry }) => ({ ...entry, tone: weight === 'fails' ? 'lost' : 'degraded' }));
+  const doubt = findDoubt(drill, service);
+  // The headline has the reasons that hold for the whole drill.
+  if (doubt !== null && doubt.cause !== 'unfinished' && doubt.cause !== 'partial')
+    entries.push(toEntry('undecided', describeDoubt(service, doubt)));
+  const risk = isTested(service) && sumFigures(encounters).lost?.most === 0 ? findFix(service, 'loses') : null;
+  if (risk !== null)
+    entries.push(toEntry('degraded', { cause: 'risk', predicate: 'lost nothing this time, but it can', ...risk }));
+  if (isTested(service) && isLeftUnchecked(drill, service) && !drill.criteria.isUncheckedImplied)
+    entries.push(
+      toEntry('muted', {
+        predicate: 'was left unchecked, so its results are not part of the verdict',
+        unchecking: 'accepted',
+      }),
+    );
+  return entries;
 }
 
-/** Returns the command that repeats a drill in CI. `file` is the path of the project file, if the cluster has one. */
-export function formatCiCommand(drill: ServiceDrill, file: string | null): string {
-  const names = drill.services
-    .filter(({ hadTraffic, presence }) => hadTraffic && presence !== 'ended')
-    .map(({ name }) => name);
+/** Beyond this number of services, a shared entry leaves their figures to the table. */
+const describedMax = 4;
+
+function describeObservation(entries: readonly Entry[]): string {
+  const [first] = entries;
+  if (entries.length === 1) return `It ${first?.predicate}.`;
+  if (entries.every(({ predicate }) => predicate === first?.predicate)) return `Each ${first?.predicate}.`;
+  const sentences = entries.slice(0, describedMax).map(({ service, predicate }) => `${service.name} ${predicate}.`);
+  const others = entries.length - sentences.length;
   return [
-    'highwater drill services',
-    ...(file === null ? [] : [`--file ${quoteShellWord(file)}`]),
-    ...(file === null && drill.profile === 'kafka' ? ['--profile kafka'] : []),
-    ...names.map((name) => `--service${name.startsWith('-') ? '=' : ' '}${quoteShellWord(name)}`),
-    '--junit drill.xml -- ./start.sh',
+    ...sentences,
+    ...(others > 0 ? [`The table has the figures of ${plural(others, 'more service')}.`] : []),
   ].join(' ');
 }
+
+/** Certain harm comes first. */
+export function listChanges(drill: ServiceDrill): DrillChange[] {
+  const entries = sortServices(drill).flatMap((service) => listEntries(drill, service));
+  const alike = Map.groupBy(entries, ({ tone, cause, explanation, settings, advice, action }) =>
+    JSON.stringify([tone, cause, explanation, settings, advice, action?.kind]),
+  );
+  const changes = [...alike.values()].flatMap((same): DrillChange | [] => {
+    if (same[0] === undefined) return [];
+    const { tone, explanation, settings, advice, unchecking } = same[0];
+    const observation = [describeObservation(same), explanation].filter(Boolean).join(' ');
+    const subjects = same.map(({ service, action }) => ({ service, action }));
+    return { subjects, tone, observation, settings, advice, unchecking };
+  });
+  return changes.sort((one, other) => tones.indexOf(one.tone) - tones.indexOf(other.tone));
+}
+
+export const nameServices = ({ subjects }: DrillChange): string =>
+  formatList(subjects.map(({ service }) => service.name));

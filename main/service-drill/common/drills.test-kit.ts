@@ -50,7 +50,7 @@ export function buildDrill(sketches: readonly ServiceSketch[], facts: Partial<Se
     phase: 'over',
     profile: 'laptop',
     engine: undefined,
-    criteria: { names: [], maxWaitMs: null, isStrict: false },
+    criteria: { names: [], maxWaitMs: null, isStrict: false, unchecked: [] },
     kinds,
     services,
     failures,

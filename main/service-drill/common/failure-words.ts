@@ -15,14 +15,18 @@ type KindWords = {
 
 export const kindWords: Readonly<Record<FailureKind, KindWords>> = {
   restart: { title: 'Rolling restart', noun: 'a rolling restart', state: 'stopped for a restart', event: 'restarted' },
-  crash: { title: 'A broker crashes', noun: 'a crash', state: 'down after a crash', event: 'crashed' },
-  cut: { title: 'A network cut', noun: 'a network cut', state: 'cut off from the other brokers', event: 'was cut off' },
-  freeze: { title: 'A broker freezes', noun: 'a freeze', state: 'frozen', event: 'froze' },
-  rack: { title: 'A rack is lost', noun: 'the loss of a rack', state: 'down with their rack', event: 'crashed' },
+  crash: { title: 'Crash', noun: 'a crash', state: 'down after a crash', event: 'crashed' },
+  cut: { title: 'Network cut', noun: 'a network cut', state: 'cut off from the other brokers', event: 'was cut off' },
+  freeze: { title: 'Freeze', noun: 'a freeze', state: 'frozen', event: 'froze' },
+  rack: { title: 'Loss of a rack', noun: 'the loss of a rack', state: 'down with their rack', event: 'crashed' },
 };
 
-/** The usual time from one failure to the next. A service that takes long to come back adds to it. */
-const failureMs = { laptop: 27_000, kafka: 38_000 };
+/** The time from one failure to the next, including the recovery, until drills of this cluster have measured it. */
+const assumedFailureMs = { laptop: 30_000, kafka: 40_000 };
+/** The wait for the services before the first failure, and the comparison after the last. */
+const overheadMs = { start: 12_000, end: 5000 };
+/** The earlier figure counts as this many failures, so that one slow recovery does not multiply the estimate. */
+const earlierWeight = 3;
 
 export function nameBrokers(brokerIds: readonly number[]): string {
   const ids = [...new Set(brokerIds)].sort((one, other) => one - other);
@@ -33,10 +37,23 @@ export function nameBrokers(brokerIds: readonly number[]): string {
 export const nameFailure = ({ kind, brokerIds }: PlannedFailure): string =>
   `${kind === 'restart' ? 'a restart' : kind === 'rack' ? 'the loss' : kindWords[kind].noun} of ${nameBrokers(brokerIds)}`;
 
+const listDurations = ({ failures }: ServiceDrill): number[] => failures.flatMap(({ durationMs }) => durationMs ?? []);
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+/** Returns the mean duration of a drill's failures, or undefined if none has been measured. */
+export function measureUsualFailureMs(drill: ServiceDrill): number | undefined {
+  const durations = listDurations(drill);
+  return durations.length === 0 ? undefined : Math.round(sum(durations) / durations.length);
+}
+
 /** Returns the time that is left, such as "about 4 minutes". */
-export function describeTimeLeft({ upcoming, failures, profile }: ServiceDrill): string {
-  const count = upcoming.length + (failures.at(-1)?.state === 'running' ? 0.5 : 0);
-  const minutes = Math.round((count * failureMs[profile]) / 60_000);
+export function describeTimeLeft(drill: ServiceDrill): string {
+  const { upcoming, failures, profile, usualFailureMs = assumedFailureMs[profile] } = drill;
+  const durations = listDurations(drill);
+  const failureMs = (earlierWeight * usualFailureMs + sum(durations)) / (earlierWeight + durations.length);
+  const count = upcoming.length + (failures.at(-1)?.state === 'running' ? 1 : 0);
+  const leftMs = (failures.length === 0 ? overheadMs.start : 0) + count * failureMs + overheadMs.end;
+  const minutes = Math.round(leftMs / 60_000);
   if (minutes === 0) return 'less than a minute';
   return minutes === 1 ? 'about a minute' : `about ${plural(minutes, 'minute')}`;
 }

@@ -16,11 +16,20 @@ export type Encounter = ServiceEffect & {
   readonly withoutResult: Interval | null;
   /** Set if `duplicated` counts repeated results, which exceed the copies from retries and have no list of records. */
   readonly hasRepeatedResults: boolean;
+  /** Whether a comparison shows that every input has its result. */
+  readonly hasEveryResult: boolean;
+  /** The further results that nothing explains. */
+  readonly surplus: number;
+  /** The records that it fetched again and may have handled twice. Null if its results show how many it did. */
+  readonly possibleRepeats: Interval | null;
 };
 
+type Count = 'lost' | 'duplicated' | 'fetchedAgain' | 'possibleRepeats' | 'withoutResult' | 'rejected';
+
 /** A figure is null if it does not apply to the service, or if no failure has been measured. */
-export type Figures = Readonly<Record<'lost' | 'duplicated' | 'fetchedAgain' | 'withoutResult', Interval | null>> & {
+export type Figures = Readonly<Record<Count, Interval | null>> & {
   readonly waitedMs: Wait | null;
+  readonly surplus: number;
   readonly exitCount: number;
 };
 
@@ -37,12 +46,23 @@ export function listEncounters(drill: ServiceDrill, service: DrilledService, kin
     const repeatedCount = service.repeatedResults?.[index] ?? 0;
     const hasRepeatedResults = repeatedCount > (effect.duplicated?.least ?? Infinity);
     const duplicated = hasRepeatedResults ? atLeast(repeatedCount) : effect.duplicated;
-    return { ...effect, failure, withoutResult, duplicated, hasRepeatedResults };
+    const isBalanced = withoutResult?.most === 0 && compared?.hasFurtherResults !== true;
+    const areRepeatsCounted = service.inputs?.isByCount ? isBalanced : (service.repeatedResults ?? null) !== null;
+    return {
+      ...effect,
+      failure,
+      withoutResult,
+      duplicated,
+      hasRepeatedResults,
+      hasEveryResult: isBalanced && service.inputs?.uncomparedTopics === undefined,
+      surplus: compared?.surplus ?? 0,
+      possibleRepeats: areRepeatsCounted ? null : effect.fetchedAgain,
+    };
   });
 }
 
 export function sumFigures(encounters: readonly Encounter[]): Figures {
-  const sum = (name: 'lost' | 'duplicated' | 'fetchedAgain' | 'withoutResult'): Interval | null => {
+  const sum = (name: Count): Interval | null => {
     const figures = encounters.flatMap((each) => each[name] ?? []);
     return figures.length === 0 ? null : sumIntervals(figures);
   };
@@ -50,7 +70,10 @@ export function sumFigures(encounters: readonly Encounter[]): Figures {
     lost: sum('lost'),
     duplicated: sum('duplicated'),
     fetchedAgain: sum('fetchedAgain'),
+    possibleRepeats: sum('possibleRepeats'),
     withoutResult: sum('withoutResult'),
+    rejected: sum('rejected'),
+    surplus: encounters.reduce((total, { surplus }) => total + surplus, 0),
     waitedMs: encounters.length === 0 ? null : findLongestWait(encounters.map(({ waitedMs }) => waitedMs)),
     exitCount: encounters.reduce((total, { exitCount }) => total + exitCount, 0),
   };

@@ -1,40 +1,71 @@
 // Words the findings about a service, as the label of a cell and as the predicate of a sentence.
 
-import type { Absence } from '../../contract/service-drill.ts';
-import { findLikelyMs } from '../../contract/waits.ts';
+import type { Absence, DrilledService } from '../../contract/service-drill.ts';
+import { findLikelyMs, type Wait } from '../../contract/waits.ts';
 import { formatInterval, isUnknown, none, unknown, type Interval } from '../../core/interval.ts';
-import { formatCount, plural } from '../../core/text/format.ts';
-import { formatDuplicates, formatLoss, formatPause } from '../../results/claims/claim-words.ts';
-import { longPauseMsMin } from '../../results/claims/stated-wait.ts';
+import { formatCount, formatDuration, formatList, plural } from '../../core/text/format.ts';
+import { formatDuplicates, formatLoss, toStatedDuration } from '../../results/claims/claim-words.ts';
+import { nameFailure } from './failure-words.ts';
 import { sumFigures, type Encounter } from './figures.ts';
-import type { Finding } from './verdict.ts';
+import type { Finding } from './findings.ts';
 
 const absenceWords: Readonly<Record<Absence, string>> = {
   ended: 'exited',
   reads: 'stopped reading',
   writes: 'stopped writing',
 };
+const partitionsNamedMax = 3;
 
 const formatNumber = (count: Interval): string => formatInterval(count, formatCount);
+const formatAmount = (count: Interval, noun: string): string =>
+  formatInterval(count, (value) => plural(value, noun), formatCount);
+
+function formatSeconds(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  return seconds < 60 ? `${seconds} s` : formatDuration(seconds * 1000);
+}
+
+/** Returns one figure in whole seconds if the bounds are close, and otherwise a range. */
+export function formatRoundedPause(wait: Wait): string {
+  const { sign, valueMs } = toStatedDuration(wait);
+  if (sign === '≥') return `at least ${formatSeconds(Math.floor(valueMs / 1000) * 1000)}`;
+  if (sign !== '≤') return formatSeconds(valueMs);
+  const [least, most] = [Math.floor(wait.least / 1000), formatSeconds(Math.ceil(valueMs / 1000) * 1000)];
+  if (least === 0) return `up to ${most}`;
+  return `${valueMs < 59_000 ? least : formatSeconds(least * 1000)} to ${most}`;
+}
+
+export function describeAbsence({ absence, abandonedPartitions: partitions }: Encounter): string {
+  const words = absenceWords[absence ?? 'ended'];
+  if (partitions === undefined) return words;
+  return `${words} ${partitions.length > partitionsNamedMax ? plural(partitions.length, 'partition') : formatList(partitions)}`;
+}
 
 /** Both texts begin in lower case. The subject of `predicate` is the service. */
 export function wordFinding(
-  { kind }: Pick<Finding, 'kind'>,
-  encounters: readonly Encounter[],
+  service: DrilledService,
+  finding: Omit<Finding, 'weight'>,
 ): { readonly label: string; readonly predicate: string } {
-  const figures = sumFigures(encounters);
+  const figures = sumFigures(finding.encounters);
+  const worst = findWorstEncounter(finding);
   const [lost, duplicated] = [figures.lost ?? unknown, figures.duplicated ?? none];
+  const areAcknowledged = service.producers.every(({ acks }) => acks !== 0);
   const same = (text: string) => ({ label: text, predicate: text });
-  switch (kind) {
+  switch (finding.kind) {
     case 'lost':
-      return { label: `${formatNumber(lost)} lost`, predicate: formatLoss(lost, true) };
+      return { label: `${formatNumber(lost)} lost`, predicate: formatLoss(lost, areAcknowledged) };
     case 'mayHaveLost':
       return isUnknown(lost)
         ? { label: 'losses unknown', predicate: 'may have lost records' }
-        : { label: `may have lost ${formatNumber(lost)}`, predicate: formatLoss(lost, true) };
+        : { label: `may have lost ${formatNumber(lost)}`, predicate: formatLoss(lost, areAcknowledged) };
     case 'withoutResult': {
       const { least, most } = figures.withoutResult ?? none;
       const bound = least === most ? '' : 'at least ';
+      if (service.inputs?.isByCount)
+        return {
+          label: `${plural(least, 'result')} too few`,
+          predicate: `wrote ${plural(least, 'result')} too few for its inputs`,
+        };
       return {
         label: `${bound}${formatCount(least)} without a result`,
         predicate: `left ${bound}${plural(least, 'input')} without a result`,
@@ -47,33 +78,53 @@ export function wordFinding(
         predicate: `had no result yet for ${plural(count, 'committed input')}`,
       };
     }
+    case 'rejected': {
+      const rejected = figures.rejected ?? unknown;
+      const writes = isUnknown(rejected) ? 'writes' : formatAmount(rejected, 'write');
+      return { label: `${writes} rejected`, predicate: `had ${writes} rejected, and no retry was seen` };
+    }
+    case 'expired':
+      return { label: 'sends may have expired', predicate: 'may have given up on sends while it waited' };
     case 'absence': {
-      const absence = absenceWords[encounters.find((each) => each.absence !== null)?.absence ?? 'ended'];
-      return { label: absence, predicate: `${absence} and did not come back` };
+      const absence = worst === undefined ? '' : describeAbsence(worst);
+      const when = worst === undefined ? '' : ` after ${nameFailure(worst.failure)}`;
+      return { label: absence, predicate: `${absence}${when}, and did not come back` };
+    }
+    case 'surplus': {
+      const results = plural(figures.surplus, 'result');
+      return {
+        label: `${results} too many`,
+        predicate: `wrote ${results} more than its inputs and its repeats explain`,
+      };
     }
     case 'duplicated':
       return { label: `${formatNumber(duplicated)} duplicated`, predicate: formatDuplicates(duplicated) };
+    case 'fetchedAgain': {
+      const repeats = figures.possibleRepeats ?? none;
+      return {
+        label: `${formatNumber(repeats)} fetched again`,
+        predicate: `fetched ${formatAmount(repeats, 'record')} again`,
+      };
+    }
     case 'wait': {
-      // A long wait keeps its own figure, although the wait in another failure may have no upper bound.
-      const all = figures.waitedMs ?? unknown;
-      const longest = findWorstEncounter({ kind }, encounters)?.waitedMs ?? all;
-      return same(`waited ${formatPause(findLikelyMs(longest) > longPauseMsMin ? longest : all)}`);
+      const pause = formatRoundedPause(worst?.waitedMs ?? unknown);
+      return { label: `paused ${pause}`, predicate: `paused for ${pause}` };
     }
     case 'exits':
       return same(figures.exitCount === 1 ? 'exited once' : `exited ${formatCount(figures.exitCount)} times`);
   }
 }
 
-/** Returns the failure that contributed most to a finding. */
-export function findWorstEncounter(
-  { kind }: Pick<Finding, 'kind'>,
-  encounters: readonly Encounter[],
-): Encounter | undefined {
+/** Returns the failure that contributed most to a finding. Of equal ones, it returns the first. */
+export function findWorstEncounter({ kind, encounters }: Omit<Finding, 'weight'>): Encounter | undefined {
   const measure = (each: Encounter): number => {
-    if (kind === 'wait') return findLikelyMs(each.waitedMs);
-    if (kind === 'absence') return Number(each.absence !== null);
-    if (kind === 'mayHaveLost') return each.lost === null ? 0 : (each.lost.most ?? Number.MAX_VALUE);
+    if (kind === 'wait')
+      return isUnknown(each.waitedMs) ? findLikelyMs(each.waitedMs) : toStatedDuration(each.waitedMs).valueMs;
+    if (kind === 'absence' || kind === 'expired') return 0;
+    if (kind === 'mayHaveLost') return each.lost?.most ?? Number.MAX_VALUE;
     if (kind === 'awaitedResult') return each.withoutResult?.most ?? 0;
+    if (kind === 'rejected') return each.rejected?.most ?? 0;
+    if (kind === 'surplus') return each.surplus;
     return kind === 'exits' ? each.exitCount : (each[kind]?.least ?? 0);
   };
   return encounters.toSorted((one, other) => measure(other) - measure(one))[0];

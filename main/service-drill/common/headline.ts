@@ -3,11 +3,12 @@
 import type { RunTone } from '../../contract/run-bar.ts';
 import { canLoseRecords, type DrilledService, type ServiceDrill } from '../../contract/service-drill.ts';
 import { capitalize, formatList, plural } from '../../core/text/format.ts';
-import { describeTimeLeft, kindWords, nameBrokers } from './failure-words.ts';
+import { describeTimeLeft, kindWords, nameBrokers, nameFailure } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
-import { wordFinding } from './finding-words.ts';
-import { describeUntested, sortServices } from './table.ts';
-import { judgeDrill, judgeService, listFindings, listUnmetKinds, type ServiceVerdict } from './verdict.ts';
+import { isLeftUnchecked, listFindings } from './findings.ts';
+import { explainVerdict, findDoubt } from './reasons.ts';
+import { sortServices } from './table.ts';
+import { countUnattributedLost, judgeDrill, judgeService, type ServiceVerdict } from './verdict.ts';
 
 export type DrillHeadline = { readonly tone: RunTone; readonly title: string; readonly detail: string };
 
@@ -15,42 +16,40 @@ export const trafficAdvice =
   'Use your services while the drill runs, or write to their input topic with “highwater generate TOPIC --rate 10”.';
 
 const joinSentences = (sentences: readonly (string | false | null)[]): string => sentences.filter(Boolean).join(' ');
-const listNames = (services: readonly DrilledService[]): string => formatList(services.map(({ name }) => name));
+/** Beyond this number, a sentence counts the services instead of naming them. */
+const namedMax = 4;
+const listNames = (services: readonly DrilledService[]): string =>
+  services.length > namedMax ? plural(services.length, 'service') : formatList(services.map(({ name }) => name));
+const chooseVerb = ({ length }: readonly unknown[], one: string, many: string): string => (length === 1 ? one : many);
 const selectByVerdict = (drill: ServiceDrill, verdict: ServiceVerdict): DrilledService[] =>
   sortServices(drill).filter((service) => judgeService(drill, service) === verdict);
 
-/** Returns one sentence on the reason for a service's verdict. */
-export function explainVerdict(drill: ServiceDrill, service: DrilledService): string {
-  const { name } = service;
-  const verdict = judgeService(drill, service);
-  if (verdict === 'notTested') return `${name} was not tested (${describeUntested(service)}).`;
-  const encounters = listEncounters(drill, service);
-  const findings = listFindings(drill, service, encounters);
-  const deciding = findings.filter(({ weight }) => weight === findings[0]?.weight);
-  const predicates = formatList(deciding.map((each) => wordFinding(each, encounters).predicate));
-  if (verdict !== 'undecided') return `${name} ${findings.length > 0 ? predicates : 'came back after every failure'}.`;
-  if (service.isUnobservable) return `${name} reads without a group, so the brokers cannot show whether it continued.`;
-  if (drill.problem === null && findings[0]?.weight === 'doubt') return `${name} ${predicates}.`;
-  const unmet = listUnmetKinds(drill, service).map((kind) => kindWords[kind].noun);
-  if (unmet.length === 0) return `${name} is undecided, because the drill did not end as planned.`;
-  return `${name} did not meet ${formatList(unmet)} at all its leaders and coordinators.`;
-}
-
 function describeWaiting(drill: ServiceDrill): DrillHeadline {
-  const absent = drill.services.filter(({ presence }) => presence === 'absent');
+  const isPresent = (name: string): boolean =>
+    drill.services.some((each) => each.name === name && each.presence !== 'absent');
+  const awaited = [...drill.criteria.names, ...(drill.repetition?.failures.flatMap(({ names }) => names) ?? [])];
+  const starting = drill.services.filter(({ processIds }) => processIds.length > 0).map(({ name }) => name);
+  const absent = [...new Set([...awaited, ...starting])].filter((name) => !isPresent(name));
   const limit = 'The drill waits for up to five minutes.';
-  if (absent.length > 0) return { tone: 'muted', title: `Waiting for ${listNames(absent)}.`, detail: limit };
-  if (drill.services.length === 0) return { tone: 'muted', title: 'Waiting for your services.', detail: limit };
+  if (absent.length > 0) return { tone: 'muted', title: `Waiting for ${formatList(absent)}.`, detail: limit };
+  const present = drill.services.filter(({ presence }) => presence !== 'absent');
+  if (present.length === 0) return { tone: 'muted', title: 'Waiting for your services.', detail: limit };
   if (drill.services.every(({ hadTraffic }) => !hadTraffic))
     return { tone: 'muted', title: 'Waiting for traffic.', detail: `${trafficAdvice} ${limit}` };
-  const detail = 'The first failure begins ten seconds after the last service appeared.';
-  return { tone: 'muted', title: `Watching ${listNames(drill.services)}.`, detail };
+  const detail = 'The first failure begins ten seconds after the last service has begun its work.';
+  return { tone: 'muted', title: `Watching ${listNames(present)}.`, detail };
 }
 
 const planNote = 'The total can change, because each failure is chosen from the results so far.';
 
 function describeProgress(drill: ServiceDrill): DrillHeadline {
   const { failures, upcoming, phase, problem } = drill;
+  if (phase === 'concluding' && problem === null)
+    return {
+      tone: 'muted',
+      title: 'Comparing inputs with results.',
+      detail: 'If results are missing or traffic is rare, the drill waits for up to three minutes.',
+    };
   const awaited = drill.services.filter(({ isAwaited }) => isAwaited);
   if (awaited.length > 0 && problem === null)
     return {
@@ -62,71 +61,118 @@ function describeProgress(drill: ServiceDrill): DrillHeadline {
   const brokers = nameBrokers(brokerIds);
   const failing = `${capitalize(brokers)} ${brokerIds.length === 1 ? 'is' : 'are'} ${kindWords[kind].state}.`;
   const count = `This is failure ${failures.length} of about ${failures.length + upcoming.length}.`;
+  const isRetry = failures.at(-2)?.state === 'unobserved';
+  const note = isRetry ? 'It is tried again, because the computer was busy or asleep.' : planNote;
   return {
     tone: 'degraded',
     title: phase === 'failing' ? failing : `Waiting for ${brokers} and your services to recover.`,
-    detail: problem ?? `${count} ${capitalize(describeTimeLeft(drill))} left. ${planNote}`,
+    detail: problem ?? `${count} ${capitalize(describeTimeLeft(drill))} left. ${note}`,
   };
 }
 
-function describeFailed(drill: ServiceDrill, failed: readonly DrilledService[]): string {
+function nameShare({ services: all }: ServiceDrill, services: readonly DrilledService[]): string {
+  if (services.length === 1) return listNames(services);
+  if (services.length < all.length) return `${services.length} of your ${all.length} services`;
+  return all.length === 2 ? 'Both of your services' : `All ${all.length} of your services`;
+}
+
+/** Explains each of a few services, and only names more of them. */
+function explain(drill: ServiceDrill, verdict: ServiceVerdict, predicateOfMany: string): string {
+  const services = selectByVerdict(drill, verdict);
+  if (services.length > namedMax) return `${listNames(services)} ${predicateOfMany}.`;
+  return joinSentences(services.map((service) => explainVerdict(drill, service)));
+}
+
+/** Returns the sentences on what the drill has left out. */
+function describeScope(drill: ServiceDrill): string {
+  const passed = selectByVerdict(drill, 'passed');
+  const unchecked = passed.filter((service) => isLeftUnchecked(drill, service));
+  const counted = passed.filter((service) => service.inputs?.isByCount && !unchecked.includes(service));
+  return joinSentences([
+    unchecked.length > 0 && `The results of ${listNames(unchecked)} were left unchecked.`,
+    counted.length > 0 && `The results of ${listNames(counted)} were compared by count.`,
+    explain(drill, 'notTested', 'were not tested'),
+    'Deploys and crashes of the services were not tested.',
+  ]);
+}
+
+function describeFailed(drill: ServiceDrill): DrillHeadline {
+  const [failed, undecided] = [selectByVerdict(drill, 'failed'), selectByVerdict(drill, 'undecided')];
   const losesRecords = failed.every((service) => {
     const [worst] = listFindings(drill, service, listEncounters(drill, service));
     return worst?.kind === 'lost' || worst?.kind === 'withoutResult';
   });
-  const [one, many] = losesRecords
-    ? ['loses records when a broker fails', 'lose records when a broker fails']
-    : ['failed the drill', 'failed the drill'];
-  return failed.length === 1 ? `${listNames(failed)} ${one}.` : `${failed.length} of your services ${many}.`;
-}
-
-function describePassed(
-  drill: ServiceDrill,
-  passed: readonly DrilledService[],
-): Pick<DrillHeadline, 'title' | 'detail'> {
-  const failures = plural(drill.failures.length, 'failure');
-  const subject = passed.length === 1 ? listNames(passed) : `${passed.length} services`;
-  const hasWriters = passed.some((service) => sumFigures(listEncounters(drill, service)).lost !== null);
-  const uncompared = passed.filter(
-    (each) => each.readTopics.length > 0 && each.writtenTopics.length > 0 && each.inputs === null,
-  );
-  const notable = passed.filter((service) => listFindings(drill, service, listEncounters(drill, service)).length > 0);
+  const subject = nameShare(drill, failed);
+  const predicate = losesRecords
+    ? `${chooseVerb(failed, 'loses', 'lose')} records when a broker fails`
+    : 'failed the drill';
+  const lostCount = countUnattributedLost(drill);
+  const isOpen = drill.problem === null && drill.repetition === undefined && undecided.length > 0;
   return {
-    title: `${subject} survived ${failures}${hasWriters ? ', and no acknowledged record was lost' : ''}.`,
+    tone: 'lost',
+    title: failed.length === 0 ? 'Acknowledged records are lost when a broker fails.' : `${subject} ${predicate}.`,
     detail: joinSentences([
-      ...notable.map((service) => explainVerdict(drill, service)),
-      uncompared.length > 0 && `The inputs of ${listNames(uncompared)} could not be matched with results.`,
+      failed.length <= namedMax && explain(drill, 'failed', ''),
+      lostCount > 0 && `The brokers lost ${plural(lostCount, 'acknowledged record')} whose service is unknown.`,
+      isOpen && `${listNames(undecided)} ${chooseVerb(undecided, 'is', 'are')} undecided.`,
+      drill.problem,
+      describeScope(drill),
     ]),
   };
 }
 
-function describeResult(drill: ServiceDrill): DrillHeadline {
-  const explain = (verdict: ServiceVerdict): string =>
-    joinSentences(selectByVerdict(drill, verdict).map((service) => explainVerdict(drill, service)));
-  const verdict = judgeDrill(drill);
-  if (verdict === 'failed') {
-    const title = describeFailed(drill, selectByVerdict(drill, 'failed'));
-    return { tone: 'lost', title, detail: joinSentences([explain('failed'), drill.problem]) };
-  }
-  if (verdict === 'passed') {
-    const { title, detail } = describePassed(drill, selectByVerdict(drill, 'passed'));
-    return { tone: 'ok', title, detail: joinSentences([detail, explain('notTested')]) };
-  }
-  if (drill.problem !== null) return { tone: 'muted', title: 'The drill has no verdict.', detail: drill.problem };
-  if (drill.services.every((service) => judgeService(drill, service) === 'notTested')) {
-    const isIdle = drill.services.some(({ presence }) => presence === 'present');
-    const reasons = drill.services.length === 0 ? 'No service used the cluster.' : explain('notTested');
+/** Only a service whose work was checked is said to have survived. */
+function describePassed(drill: ServiceDrill): DrillHeadline {
+  const passed = selectByVerdict(drill, 'passed');
+  const failures = plural(drill.failures.filter(({ state }) => state === 'finished').length, 'broker failure');
+  const subject = passed.length === 1 ? listNames(passed) : `${passed.length} services`;
+  const uncheckedCount = passed.filter((service) => isLeftUnchecked(drill, service)).length;
+  const hasWriters = passed.some((service) => sumFigures(listEncounters(drill, service)).lost !== null);
+  const share = passed.length === 1 ? 'its results' : `the results of ${uncheckedCount}`;
+  const title =
+    uncheckedCount > 0
+      ? `${subject} came back from ${failures}, with ${share} left unchecked.`
+      : `${subject} survived ${failures}${hasWriters ? ', and lost no acknowledged record' : ''}.`;
+  return { tone: 'ok', title, detail: describeScope(drill) };
+}
+
+function describeUndecided(drill: ServiceDrill): DrillHeadline {
+  const undecided = selectByVerdict(drill, 'undecided');
+  const doubtful = undecided.filter((service) => findDoubt(drill, service)?.cause !== 'partial');
+  const reasons = doubtful.length > namedMax ? [] : doubtful.map((service) => explainVerdict(drill, service));
+  if (drill.repetition !== undefined) {
+    const count = drill.failures.filter(({ state }) => state === 'finished').length;
     return {
       tone: 'muted',
-      title: 'No service was tested.',
-      detail: joinSentences([reasons, isIdle && trafficAdvice]),
+      title: `No service failed in ${count === 1 ? 'the repeated failure' : `the ${count} repeated failures`}.`,
+      detail: joinSentences([
+        ...reasons,
+        explain(drill, 'notTested', 'were not tested'),
+        'Only a whole drill can pass.',
+      ]),
     };
   }
+  const subject = nameShare(drill, doubtful);
   return {
-    tone: 'degraded',
-    title: 'The drill is undecided.',
-    detail: joinSentences([explain('undecided'), explain('notTested')]),
+    tone: 'muted',
+    title:
+      doubtful.length === 0 ? 'The drill is undecided.' : `${subject} ${chooseVerb(doubtful, 'is', 'are')} undecided.`,
+    detail: joinSentences([...reasons, describeScope(drill)]),
   };
+}
+
+function describeResult(drill: ServiceDrill): DrillHeadline {
+  const verdict = judgeDrill(drill);
+  if (verdict === 'failed') return describeFailed(drill);
+  if (verdict === 'passed') return describePassed(drill);
+  if (drill.problem !== null) return { tone: 'muted', title: 'The drill has no verdict.', detail: drill.problem };
+  if (drill.services.some((service) => judgeService(drill, service) !== 'notTested')) return describeUndecided(drill);
+  const isIdle = drill.services.some(({ presence }) => presence === 'present');
+  const reasons =
+    drill.services.length === 0
+      ? 'No service used the cluster.'
+      : explain(drill, 'notTested', 'had no traffic or had ended');
+  return { tone: 'muted', title: 'No service was tested.', detail: joinSentences([reasons, isIdle && trafficAdvice]) };
 }
 
 export function describeDrill(drill: ServiceDrill): DrillHeadline {
@@ -137,10 +183,13 @@ export function describeDrill(drill: ServiceDrill): DrillHeadline {
 /** Returns the sentences that the user confirms before a drill. `risk` names the producers that can lose records. */
 export function describePlan(drill: ServiceDrill): { readonly summary: string; readonly risk: string | null } {
   const services = drill.services.filter(({ presence }) => presence !== 'absent');
-  const kinds = formatList(drill.kinds.map((kind) => kindWords[kind].noun));
-  const idle = services.filter(({ hadTraffic }) => !hadTraffic);
+  const kinds = formatList(
+    drill.repetition?.failures.map(nameFailure) ?? drill.kinds.map((kind) => kindWords[kind].noun),
+  );
+  const names = formatList(services.map(({ name }) => name));
+  const idle = drill.criteria.traffic ? [] : services.filter(({ hadTraffic }) => !hadTraffic);
   const summary = joinSentences([
-    `The drill takes ${services.length === 0 ? 'your services' : listNames(services)} through ${kinds}.`,
+    `The drill takes ${services.length === 0 ? 'your services' : names} through ${kinds}.`,
     drill.upcoming.length > 0 && `That takes ${describeTimeLeft(drill)}.`,
     services.length === 0 && 'No service is connected yet, so it will wait for up to five minutes.',
     idle.length > 0 && `${listNames(idle)} ${idle.length === 1 ? 'has' : 'have'} no traffic now. ${trafficAdvice}`,

@@ -1,22 +1,40 @@
 // Renders a drill of the user's services as JSON, as JUnit XML and as a page. No report holds the content of a record.
 
-import type { ComparedDrill, ServiceDrill } from '../../contract/service-drill.ts';
-import type { Interval } from '../../core/interval.ts';
+import type { ComparedDrill, DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
+import { none, type Interval } from '../../core/interval.ts';
 import { formatBrokerEngine } from '../../core/settings/broker-engine.ts';
 import { formatDuration } from '../../core/text/format.ts';
+import { quoteShellWord } from '../../core/text/quote-shell-word.ts';
 import { escapeMarkup } from '../../results/words/escape-markup.ts';
 import { formatReportTime, renderReportPage } from '../../results/words/report-page.ts';
-import { listChanges, type DrillChange } from './changes.ts';
+import type { DrillCell } from './cells.ts';
+import { listChanges, nameServices, type DrillChange } from './changes.ts';
 import { describeProfile } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
-import { describeDrill, explainVerdict } from './headline.ts';
-import { buildDrillTable, type DrillCell } from './table.ts';
-import { judgeDrill, judgeService } from './verdict.ts';
+import { isLeftUnchecked, lacksComparison } from './findings.ts';
+import { describeDrill } from './headline.ts';
+import { explainVerdict, findDoubt } from './reasons.ts';
+import { buildDrillTable } from './table.ts';
+import { countUnattributedLost, isTested, judgeDrill, judgeService } from './verdict.ts';
 
-export const formatCell = ({ text, detail }: DrillCell): string => (detail === null ? text : `${text}, ${detail}`);
+export const formatCell = ({ text, detail }: DrillCell): string =>
+  [text || 'Unharmed', detail].filter(Boolean).join(', ');
 
-export const formatAdvice = ({ settings, advice }: DrillChange): string | null =>
-  settings.length > 0 ? `Set ${settings.join('  ')}` : advice;
+export const formatOption = (option: string, value: string): string =>
+  `${option}${value.startsWith('-') ? '=' : ' '}${quoteShellWord(value)}`;
+
+/** Outside the app, a service is left unchecked with an option. */
+export function formatAdvice({ subjects, advice, unchecking }: DrillChange): string | null {
+  const options = subjects.map(({ service }) => formatOption('--unchecked', service.name));
+  return unchecking === 'offered' ? `${advice} The option for that is ${options.join(' ')}.` : advice;
+}
+
+function describeComparison(drill: ServiceDrill, service: DrilledService) {
+  if (service.readTopics.length === 0) return null;
+  if (isLeftUnchecked(drill, service)) return 'leftUnchecked';
+  if (lacksComparison(service)) return 'notChecked';
+  return service.inputs?.isByCount ? 'byCount' : 'byKey';
+}
 
 export function summarizeDrill(drill: ServiceDrill) {
   const { drillId, startedWallMs, elapsedMs, profile, engine, problem } = drill;
@@ -24,9 +42,21 @@ export function summarizeDrill(drill: ServiceDrill) {
   const toBounds = (figure: Interval | null) => figure && { least: figure.least, most: figure.most };
   const services = buildDrillTable({ drill, previous: null }).rows.map(({ service, verdict }) => {
     const isMeasured = verdict !== 'notTested';
-    const { lost, duplicated, withoutResult, waitedMs } = sumFigures(isMeasured ? listEncounters(drill, service) : []);
-    const figures = { lost, duplicated, withoutResult, waitedMs: toBounds(waitedMs) };
-    return { name: service.name, verdict, reason: explainVerdict(drill, service), ...figures };
+    const { waitedMs, ...counts } = sumFigures(isMeasured ? listEncounters(drill, service) : []);
+    const { lost, duplicated, fetchedAgain, withoutResult, rejected } = counts;
+    return {
+      name: service.name,
+      verdict,
+      reason: explainVerdict(drill, service),
+      nextStep: findDoubt(drill, service)?.step ?? null,
+      comparison: isMeasured ? describeComparison(drill, service) : null,
+      lost,
+      duplicated,
+      fetchedAgain,
+      withoutResult,
+      rejected: lost && (rejected ?? none),
+      waitedMs: toBounds(waitedMs),
+    };
   });
   const failures = drill.failures.map(({ kind, brokerIds, state, runIds }) => ({ kind, brokerIds, state, runIds }));
   const summary = `${title} ${detail}`.trim();
@@ -34,6 +64,7 @@ export function summarizeDrill(drill: ServiceDrill) {
     verdict: judgeDrill(drill),
     summary,
     problem,
+    unattributedLost: countUnattributedLost(drill),
     services,
     failures,
     drillId,
@@ -53,19 +84,20 @@ function renderJunit(drill: ServiceDrill): string {
       // A service that was named must be tested.
       const outcome = verdict === 'notTested' && drill.criteria.names.length > 0 ? 'error' : outcomes[verdict];
       const cell = cells[index];
-      return { className: service.name, name: title, outcome, message: cell ? formatCell(cell) : '' };
+      const message = cell ? formatCell(cell) : '';
+      const reason = [explainVerdict(drill, service), findDoubt(drill, service)?.step].filter(Boolean).join(' ');
+      const content = outcome === null ? message : `${title}: ${message}. ${reason}`;
+      return { className: service.name, name: title, outcome, message, content };
     }),
   );
   const { title, detail } = describeDrill(drill);
   const hasVerdict = drill.problem === null && judgeDrill(drill) !== 'undecided';
+  const summary = `${title} ${detail}`;
+  const ofDrill = { className: 'the drill', message: summary, content: summary };
   const all = [
     ...tests,
-    {
-      className: 'the drill',
-      name: 'reaches a verdict',
-      outcome: hasVerdict ? null : 'error',
-      message: `${title} ${detail}`,
-    },
+    ...(countUnattributedLost(drill) > 0 ? [{ ...ofDrill, name: 'loses no record', outcome: 'failure' }] : []),
+    { ...ofDrill, name: 'reaches a verdict', outcome: hasVerdict ? null : 'error' },
   ];
   const count = (outcome: string): number => all.filter((each) => each.outcome === outcome).length;
   const totals = `tests="${all.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
@@ -74,9 +106,10 @@ function renderJunit(drill: ServiceDrill): string {
     '<testsuites name="highwater drills">',
     `  <testsuite name="your services" ${totals} time="${(drill.elapsedMs / 1000).toFixed(3)}">`,
     `    <properties><property name="profile" value="${escapeMarkup(drill.profile)}"/><property name="engine" value="${escapeMarkup(formatBrokerEngine(drill.engine))}"/></properties>`,
-    ...all.map(({ className, name, outcome, message }) => {
-      const text = escapeMarkup(message);
-      const body = outcome === null ? `<system-out>${text}</system-out>` : `<${outcome} message="${text}"/>`;
+    ...all.map(({ className, name, outcome, message, content }) => {
+      // GitLab shows only the content of a failure, and Jenkins its message.
+      const start = outcome === null ? 'system-out' : `${outcome} message="${escapeMarkup(message)}"`;
+      const body = `<${start}>${escapeMarkup(content)}</${outcome ?? 'system-out'}>`;
       return `    <testcase classname="${escapeMarkup(className)}" name="${escapeMarkup(name)}">${body}</testcase>`;
     }),
     '  </testsuite>',
@@ -88,7 +121,8 @@ const style = `
 .scroll{overflow-x:auto}table{border-collapse:separate;border-spacing:6px;width:100%;margin-top:16px}
 th,td{text-align:left;vertical-align:top;padding:8px 10px}td{background:var(--panel);border-radius:6px}
 small{display:block;font-weight:400;color:var(--soft)}dt{font-weight:600;margin-top:12px}dd{margin:0}
-td.lost{background:var(--bad-soft)}.lost{color:var(--bad)}.degraded{color:var(--warn)}.improved{color:var(--ok)}.muted{color:var(--soft)}`;
+td.lost{background:var(--bad-soft)}.lost{color:var(--bad)}.degraded{color:var(--warn)}td.unchecked{background:none;outline:1px dashed var(--soft);outline-offset:-1px}td.verdict{background:none;font-weight:600}
+.failed{color:var(--bad)}.improved,.passed{color:var(--ok)}.undecided{font-weight:600}.muted,.unchecked{color:var(--soft)}`;
 
 function renderHtml(compared: ComparedDrill): string {
   const { drill } = compared;
@@ -98,13 +132,17 @@ function renderHtml(compared: ComparedDrill): string {
     `${escapeMarkup(text)}<small>${escapeMarkup(second ?? '')}</small>`;
   const head = columns.map((each) => `<th>${twoLines(each.title, each.detail)}</th>`).join('');
   const body = rows.map((row) => {
-    const cells = row.cells.map((cell) => `<td class="${cell.tone}">${twoLines(cell.text, cell.detail)}</td>`);
-    return `<tr><th>${twoLines(row.service.name, row.detail)}</th>${cells.join('')}</tr>`;
+    const cells = row.cells.map(
+      ({ tone, text, detail: second }) =>
+        `<td class="${tone}">${twoLines(tone === 'unharmed' ? `✓ ${text}` : text, second)}</td>`,
+    );
+    const verdict = `<td class="verdict ${row.verdict}">${row.label ?? ''}</td>`;
+    return `<tr><th>${twoLines(row.service.name, row.detail)}</th>${verdict}${cells.join('')}</tr>`;
   });
-  const changes = listChanges(drill).map(
-    (each) =>
-      `<dt class="${each.tone}">${escapeMarkup(each.service.name)}</dt><dd>${twoLines(each.observation, formatAdvice(each))}</dd>`,
-  );
+  const changes = listChanges(drill).map((each) => {
+    const advice = each.settings.length > 0 ? `Set ${each.settings.join('  ')}` : formatAdvice(each);
+    return `<dt class="${each.tone}">${escapeMarkup(nameServices(each))}</dt><dd>${twoLines(each.observation, advice)}</dd>`;
+  });
   const facts = `${formatReportTime(drill.startedWallMs)}, ${formatDuration(drill.elapsedMs)}, on ${formatBrokerEngine(drill.engine)}. ${describeProfile(drill)}`;
   return renderReportPage({
     title,
@@ -112,7 +150,7 @@ function renderHtml(compared: ComparedDrill): string {
     style,
     body: [
       `<p>${escapeMarkup(detail)}</p><p class="soft">${escapeMarkup(facts)}</p>`,
-      `<div class="scroll"><table><tr><th></th>${head}</tr>${body.join('\n')}</table></div>`,
+      `<div class="scroll"><table><tr><th>Service</th><th>Verdict</th>${head}</tr>${body.join('\n')}</table></div>`,
       changes.length === 0 ? '' : `<h2>What to change</h2><dl>${changes.join('\n')}</dl>`,
     ].join('\n'),
   });
@@ -123,4 +161,18 @@ export function renderReport(compared: ComparedDrill, form: 'html' | 'json' | 'j
   if (form === 'html') return { fileName: `${drill.drillId}.html`, text: renderHtml(compared) };
   if (form === 'junit') return { fileName: `${drill.drillId}.xml`, text: renderJunit(drill) };
   return { fileName: `${drill.drillId}.json`, text: `${JSON.stringify(summarizeDrill(drill), null, 1)}\n` };
+}
+
+/** Returns the command that repeats a drill in CI. `file` is the path of the project file, if the cluster has one. */
+export function formatCiCommand(drill: ServiceDrill, file: string | null): string {
+  const services = drill.services.filter(isTested);
+  const unchecked = services.filter(({ name }) => drill.criteria.unchecked.includes(name));
+  return [
+    'highwater drill services',
+    ...(file === null ? [] : [formatOption('--file', file)]),
+    ...(file === null && drill.profile === 'kafka' ? ['--profile kafka'] : []),
+    ...services.map(({ name }) => formatOption('--service', name)),
+    ...unchecked.map(({ name }) => formatOption('--unchecked', name)),
+    '--junit drill.xml -- ./start.sh',
+  ].join(' ');
 }

@@ -1,85 +1,122 @@
 import { expect, test } from 'vitest';
 import type { DrillCriteria, ServiceDrill } from '../../contract/service-drill.ts';
 import { atLeast, between, exactly, unknown, upTo } from '../../core/interval.ts';
-import { formatCiCommand, listChanges } from './changes.ts';
+import { listChanges, nameServices } from './changes.ts';
 import { buildDrill, type ServiceSketch } from './drills.test-kit.ts';
+import { describeTimeLeft } from './failure-words.ts';
 import { describeDrill } from './headline.ts';
-import { formatCell, renderReport, summarizeDrill } from './reports.ts';
+import { planRepetition } from './repetition.ts';
+import { formatCell, formatCiCommand, renderReport, summarizeDrill } from './reports.ts';
 import { buildDrillTable } from './table.ts';
 import { interruptDrill, judgeDrill } from './verdict.ts';
 
 const withCriteria = (criteria: Partial<DrillCriteria>) => ({
-  criteria: { names: [], maxWaitMs: null, isStrict: false, ...criteria },
+  criteria: { names: [], maxWaitMs: null, isStrict: false, unchecked: [], ...criteria },
 });
-const inputs = (isCertain: boolean, count: number, awaited = 0) => ({
-  isCertain,
-  inputTopics: ['orders'],
-  outputTopics: ['payments'],
-  failures: [0, 1, 2, 3].map((failure) => ({
-    failure,
-    places: [],
-    ...(failure === 2 ? { count, awaited } : { count: 0, awaited: 0 }),
-  })),
+/** A service that reads and writes, with this outcome of its comparison in the network cut. */
+const relay = (inCut: object = {}, comparison: object = {}) => ({
+  readTopics: ['orders'],
+  writtenTopics: ['payments'],
+  inputs: {
+    isCertain: false,
+    inputTopics: ['orders'],
+    outputTopics: ['payments'],
+    failures: [0, 1, 2, 3].map((failure) => ({
+      failure,
+      places: [],
+      count: 0,
+      awaited: 0,
+      ...(failure === 2 && inCut),
+    })),
+    ...comparison,
+  },
 });
+const sink = { readTopics: ['payments'], writtenTopics: [] };
 const inCut = (effect: object) => ({ effects: { cut: effect } });
+const [certain, byCount, accepted] = [{ isCertain: true }, { isByCount: true }, { unchecked: ['shop'] }];
+const longPause = { waitedMs: between(41_400, 42_200), isPauseLong: true } as const;
 
 function readCut(drill: ServiceDrill, previous: ServiceDrill | null = null) {
-  const [row] = buildDrillTable({ drill, previous }).rows;
-  const cell = row?.cells[2] ?? expect.fail('no cell');
-  return [row?.verdict, cell.tone, formatCell(cell)];
+  const { rows, columns } = buildDrillTable({ drill, previous });
+  const cell = rows[0]?.cells[columns.findIndex(({ kind }) => kind === 'cut')] ?? expect.fail('no cell');
+  return [rows[0]?.verdict, cell.tone, formatCell(cell)];
 }
 
+// prettier-ignore
 test.each<[Omit<ServiceSketch, 'name'>, Partial<DrillCriteria>, ...string[]]>([
   [{}, {}, 'passed', 'unharmed', 'Unharmed'],
-  [inCut({ waitedMs: exactly(1600) }), {}, 'passed', 'plain', 'Waited 1.6 s'],
-  [inCut({ waitedMs: unknown }), {}, 'passed', 'plain', 'Came back, its wait is unknown'],
-  [inCut({ waitedMs: between(5700, 19_000) }), {}, 'passed', 'degraded', 'Waited 5.7 s to 19.0 s'],
-  [inCut({ waitedMs: upTo(19_000) }), { maxWaitMs: 10_000 }, 'passed', 'plain', 'Waited ≤ 19.0 s'],
-  [inCut({ waitedMs: atLeast(11_000) }), { maxWaitMs: 10_000 }, 'failed', 'lost', 'Waited ≥ 11.0 s'],
-  [inCut({ lost: exactly(99), waitedMs: exactly(15_500) }), {}, 'failed', 'lost', '99 lost, waited 15.5 s'],
-  [inCut({ lost: upTo(3) }), {}, 'undecided', 'degraded', 'May have lost up to 3'],
-  [inCut({ lost: unknown }), {}, 'undecided', 'degraded', 'Losses unknown'],
+  [inCut({ waitedMs: exactly(11_600) }), {}, 'passed', 'unharmed', 'paused 12 s'],
+  [inCut({ waitedMs: unknown }), {}, 'passed', 'unharmed', 'Unharmed, pause unknown'],
+  [inCut({ waitedMs: between(5700, 18_500), isPauseLong: true }), {}, 'passed', 'degraded', 'Paused 5 to 19 s'],
+  [inCut(longPause), {}, 'passed', 'degraded', 'Paused 42 s'],
+  [inCut({ waitedMs: upTo(19_000) }), { maxWaitMs: 10_000 }, 'passed', 'unharmed', 'paused up to 19 s'],
+  [inCut({ waitedMs: atLeast(11_900) }), { maxWaitMs: 10_000 }, 'failed', 'lost', 'Paused at least 11 s'],
+  [inCut({ lost: exactly(99), waitedMs: exactly(15_400) }), {}, 'failed', 'lost', '99 lost, paused 15 s'],
+  [inCut({ lost: upTo(3) }), {}, 'undecided', 'undecided', 'May have lost up to 3'],
+  [inCut({ lost: unknown }), {}, 'undecided', 'undecided', 'Losses unknown'],
   [inCut({ duplicated: exactly(2) }), {}, 'passed', 'degraded', '2 duplicated'],
   [inCut({ duplicated: exactly(2) }), { isStrict: true }, 'failed', 'lost', '2 duplicated'],
-  [
-    inCut({ duplicated: upTo(2), fetchedAgain: exactly(17) }),
-    { isStrict: true },
-    'passed',
-    'unharmed',
-    'Unharmed, fetched 17 again',
-  ],
-  [{ inputs: inputs(false, 0, 6) }, {}, 'passed', 'degraded', '6 without a result so far'],
-  [{ inputs: inputs(true, 10, 6) }, {}, 'failed', 'lost', 'At least 10 without a result'],
+  [inCut({ duplicated: upTo(2), fetchedAgain: exactly(6) }), { isStrict: true }, 'passed', 'unharmed', '6 fetched again'],
+  [inCut({ ...longPause, fetchedAgain: exactly(272) }), { isStrict: true }, 'passed', 'degraded', '272 fetched again, paused 42 s'],
+  [{ repeatedResults: [0, 0, 0, 0], ...inCut({ fetchedAgain: exactly(272) }) }, {}, 'passed', 'unharmed', 'Unharmed'],
   [{ repeatedResults: [0, 0, 78, 0] }, {}, 'passed', 'degraded', 'At least 78 duplicated'],
   [{ repeatedResults: [0, 0, 78, 0] }, { isStrict: true }, 'failed', 'lost', 'At least 78 duplicated'],
   [inCut({ exitCount: 1 }), {}, 'passed', 'degraded', 'Exited once'],
   [inCut({ exitCount: 1, absence: 'ended' }), {}, 'failed', 'lost', 'Exited, did not come back'],
-  [{ inputs: inputs(true, 7) }, {}, 'failed', 'lost', '7 without a result'],
-  [{ inputs: inputs(false, 1) }, {}, 'passed', 'degraded', '1 without a result'],
-  [{ metKinds: ['restart'], ...inCut({ wasMet: false }) }, {}, 'undecided', 'muted', 'Undecided, too little traffic'],
+  [inCut({ absence: 'reads', abandonedPartitions: ['entries-0'] }), {}, 'failed', 'lost', 'Stopped reading entries-0, did not come back'],
+  [{ metKinds: [], effects: { restart: { absence: 'ended' } } }, {}, 'failed', 'muted', 'Not tested, it had exited'],
+
+  [relay(), {}, 'passed', 'unharmed', 'Unharmed'],
+  [relay({ count: 7 }, certain), {}, 'failed', 'lost', '7 without a result'],
+  [relay({ count: 7 }, certain), accepted, 'failed', 'lost', '7 without a result'],
+  [relay({ count: 10, awaited: 6 }, certain), {}, 'failed', 'lost', 'At least 10 without a result'],
+  [relay({ count: 1 }), {}, 'undecided', 'undecided', '1 without a result'],
+  [relay({ count: 1 }), accepted, 'passed', 'unchecked', 'Not checked'],
+  [relay({ awaited: 6 }), {}, 'undecided', 'undecided', '6 without a result so far'],
+  [relay({}, byCount), {}, 'passed', 'unharmed', 'Unharmed'],
+  [relay({ count: 8 }, byCount), {}, 'undecided', 'undecided', '8 results too few'],
+  [relay({ surplus: 3, hasFurtherResults: true }, byCount), {}, 'undecided', 'undecided', '3 results too many'],
+  [relay({}, { uncomparedTopics: ['refunds'] }), {}, 'undecided', 'unchecked', 'Not checked'],
+
+  [inCut({ rejected: upTo(16) }), {}, 'undecided', 'undecided', 'Up to 16 writes rejected'],
+  [inCut({ mayHaveExpired: true }), {}, 'undecided', 'undecided', 'Sends may have expired'],
+  [{ ...relay(), ...inCut({ rejected: upTo(16), mayHaveExpired: true }) }, {}, 'passed', 'unharmed', 'Unharmed'],
+  [{ ...relay({ hasFurtherResults: true }, byCount), ...inCut({ mayHaveExpired: true }) }, {}, 'undecided', 'undecided', 'Sends may have expired'],
+
+  [{ ...sink, ...inCut({ waitedMs: exactly(2000) }) }, {}, 'undecided', 'unchecked', 'Not checked, paused 2 s'],
+  [sink, accepted, 'passed', 'unchecked', 'Not checked'],
+  [{ ...sink, ...inCut(longPause) }, accepted, 'passed', 'degraded', 'Paused 42 s, not checked'],
+  [{ ...sink, ...inCut({ absence: 'reads' }) }, accepted, 'failed', 'lost', 'Stopped reading, did not come back'],
+  [{ ...sink, ...inCut({ mayHaveExpired: true }) }, accepted, 'undecided', 'undecided', 'Sends may have expired'],
+
+  [{ knownOnlyBy: 'ownId' }, {}, 'passed', 'unharmed', 'Unharmed'],
+  [{ knownOnlyBy: 'defaultId' }, {}, 'undecided', 'unchecked', 'Not identified'],
+  [{ metKinds: ['restart'], ...inCut({ wasMet: false }) }, {}, 'undecided', 'undecided', 'Undecided, too little traffic'],
   [{ hadTraffic: false }, {}, 'notTested', 'muted', 'Not tested, no traffic'],
-  [{ presence: 'ended' }, {}, 'notTested', 'muted', 'Not tested, ended while the cluster was healthy'],
+  [{ presence: 'ended', ending: { kind: 'early' } }, {}, 'notTested', 'muted', 'Not tested, ended before the first failure'],
+  [{ presence: 'ended', ending: { kind: 'after', failure: 1 }, metKinds: [] }, {}, 'undecided', 'undecided', 'Undecided, it ended'],
   [{ presence: 'ended', ...inCut({ lost: exactly(1) }) }, {}, 'failed', 'lost', '1 lost'],
-])('a service with %j and the criteria %j is %s, and its cell is %s: %s', (sketch, criteria, ...expected) => {
-  expect(readCut(buildDrill([{ name: 'shop', ...sketch }], withCriteria(criteria)))).toEqual(expected);
+])('case %#: a service with its criteria has the expected verdict and cell', (sketch, criteria, ...expected) => {
+  const drill = buildDrill([{ name: 'shop', ...sketch }], withCriteria(criteria));
+  expect(readCut(drill)).toEqual(expected);
+  expect(summarizeDrill(drill).services[0]?.nextStep !== null).toBe(expected[0] === 'undecided');
 });
 
 test('a drill passes only if a service passed, none is undecided, every named one was tested, and it ran to its end', () => {
   const [busy, idle] = [{ name: 'shop' }, { name: 'audit', hadTraffic: false }];
   expect(describeDrill(buildDrill([busy, idle]))).toEqual({
     tone: 'ok',
-    title: 'shop survived 4 failures, and no acknowledged record was lost.',
-    detail: 'audit was not tested (no traffic).',
+    title: 'shop survived 4 broker failures, and lost no acknowledged record.',
+    detail: 'audit was not tested (no traffic). Deploys and crashes of the services were not tested.',
   });
-  expect(describeDrill(buildDrill([{ name: 'filter', readTopics: ['clicks'] }])).detail).toBe(
-    'The inputs of filter could not be matched with results.',
-  );
   const undecided = [
     buildDrill([]),
     buildDrill([idle]),
     buildDrill([busy, idle], withCriteria({ names: ['shop', 'audit'] })),
     buildDrill([busy, { name: 'rare', metKinds: [] }]),
+    buildDrill([busy, { name: 'notifier', ...sink }]),
     buildDrill([busy], { phase: 'recovering' }),
+    buildDrill([busy], { repetition: { drillId: 'services.1', failures: [] } }),
     interruptDrill(buildDrill([busy]), 'The drill was stopped.'),
   ];
   for (const drill of undecided) {
@@ -89,30 +126,82 @@ test('a drill passes only if a service passed, none is undecided, every named on
   }
 });
 
+test('a pass says what was left unchecked or only counted, and the command for CI keeps the acceptance', () => {
+  const services = [
+    { name: 'shop', ...sink },
+    { name: 'billing', ...relay({}, byCount) },
+  ];
+  const drill = buildDrill(services, withCriteria(accepted));
+  const { verdict, summary } = summarizeDrill(drill);
+  expect(verdict).toBe('passed');
+  expect(summary).not.toContain('survived');
+  expect(summary).toContain('The results of shop were left unchecked. The results of billing were compared by count.');
+  expect(formatCiCommand(drill, null)).toContain('--service billing --unchecked shop');
+});
+
+test('a writer without a process may be half of a reader without one, unless that reader is left unchecked', () => {
+  const services = [{ name: 'writer' }, { name: 'shop', ...sink }].map((each) => ({
+    ...each,
+    knownOnlyBy: 'ownId' as const,
+  }));
+  expect(summarizeDrill(buildDrill(services)).services[0]?.reason).toMatch(
+    /^writer .* half of a program .* as shop\.$/,
+  );
+  expect(judgeDrill(buildDrill(services, withCriteria(accepted)))).toBe('passed');
+});
+
+test('a certain loss fails the drill although its service is unknown', () => {
+  const whole = buildDrill([{ name: 'shop', ...inCut({ lost: upTo(56) }) }]);
+  const drill = {
+    ...whole,
+    failures: whole.failures.map((each) => (each.kind === 'cut' ? { ...each, unattributedLost: 56 } : each)),
+  };
+  expect(summarizeDrill(drill)).toMatchObject({
+    verdict: 'failed',
+    unattributedLost: 56,
+    services: [{ verdict: 'undecided' }],
+  });
+  expect(describeDrill(drill).detail).toContain('The brokers lost 56 acknowledged records whose service is unknown.');
+  expect(renderReport({ drill, previous: null }, 'junit').text).toContain('name="loses no record"><failure');
+});
+
 test('the JSON sums the counts, takes the longest wait, and has null for a figure that does not apply', () => {
   const effects = {
-    cut: { lost: exactly(99), waitedMs: exactly(2000) },
-    freeze: { lost: between(1, 2), waitedMs: { least: 1000, most: 16_000, estimate: 15_000 } },
+    cut: { lost: exactly(99), waitedMs: exactly(2000), fetchedAgain: exactly(6) },
+    freeze: {
+      lost: between(1, 2),
+      waitedMs: { least: 1000, most: 16_000, estimate: 15_000 },
+      fetchedAgain: exactly(272),
+    },
   };
   expect(summarizeDrill(buildDrill([{ name: 'shop', effects }])).services).toMatchObject([
-    { lost: between(100, 101), duplicated: exactly(0), withoutResult: null, waitedMs: between(2000, 16_000) },
+    {
+      lost: between(100, 101),
+      duplicated: exactly(0),
+      fetchedAgain: exactly(278),
+      withoutResult: null,
+      waitedMs: between(2000, 16_000),
+    },
   ]);
 });
 
-test('the headline has the figure of the longest wait, although a shorter one has the higher lower bound', () => {
+test('a reason has the figure of the longest pause, although a shorter one has the higher lower bound', () => {
   const effects = {
-    cut: { waitedMs: between(9752, 11_965) },
-    freeze: { waitedMs: { least: 0, most: 11_789, estimate: 11_265 } },
-  };
-  expect(summarizeDrill(buildDrill([{ name: 'fraud', effects }])).services[0]?.reason).toBe('fraud waited ≈ 11.5 s.');
+    cut: { waitedMs: between(9752, 10_065), isPauseLong: true },
+    freeze: { waitedMs: { least: 0, most: 11_989, estimate: 11_565 }, isPauseLong: true },
+  } as const;
+  expect(summarizeDrill(buildDrill([{ name: 'fraud', effects }])).services[0]?.reason).toBe('fraud paused for 12 s.');
 });
 
-test('an unharmed service has a reason, and a long wait has the same figure in its cell and in the headline', () => {
-  const effects = { restart: { waitedMs: unknown }, cut: { waitedMs: between(41_400, 42_200) } };
-  const drill = buildDrill([{ name: 'fraud', effects }, { name: 'shop' }]);
-  expect(readCut(drill)[2]).toBe('Waited ≈ 41.8 s');
+test('a long pause has the same figure in its cell and in its reason, and a stall names its failure', () => {
+  const drill = buildDrill([
+    { name: 'fraud', effects: { restart: { waitedMs: unknown }, cut: longPause } },
+    { name: 'shop' },
+    { name: 'ledger', effects: { freeze: { absence: 'reads', abandonedPartitions: ['entries-0'] } } },
+  ]);
   expect(summarizeDrill(drill).services.map(({ reason }) => reason)).toEqual([
-    'fraud waited ≈ 41.8 s.',
+    'ledger stopped reading entries-0 after a freeze of broker 1, and did not come back.',
+    'fraud paused for 42 s.',
     'shop came back after every failure.',
   ]);
 });
@@ -120,44 +209,76 @@ test('an unharmed service has a reason, and a long wait has the same figure in i
 test('an improvement is green only with evidence against the earlier loss', () => {
   const previous = buildDrill([{ name: 'shop', ...inCut({ lost: exactly(99) }) }]);
   const readNext = (sketch: object) => readCut(buildDrill([{ name: 'shop', ...sketch }]), previous).slice(1);
-  expect(readNext(inCut({ waitedMs: exactly(15_600) }))).toEqual(['improved', 'Nothing lost, was 99, waited 15.6 s']);
-  for (const sketch of [{ hadTraffic: false }, { metKinds: [] }, inCut({ lost: unknown })])
+  expect(readNext(inCut({ waitedMs: exactly(15_600) }))).toEqual(['improved', 'Nothing lost, was 99, paused 16 s']);
+  for (const sketch of [
+    { hadTraffic: false },
+    { metKinds: [] },
+    sink,
+    inCut({ lost: unknown }),
+    inCut({ rejected: upTo(1) }),
+  ])
     expect(readNext(sketch)[0]).not.toBe('improved');
-  const dropping = buildDrill([{ name: 'shop', inputs: inputs(true, 7) }]);
-  expect(readCut(buildDrill([{ name: 'shop', inputs: inputs(false, 0) }]), dropping)[2]).toBe(
-    'Every input has a result',
-  );
+  const dropping = buildDrill([{ name: 'shop', ...relay({ count: 7 }, certain) }]);
+  expect(readCut(buildDrill([{ name: 'shop', ...relay() }]), dropping)[2]).toBe('No result missing, was 7');
   expect(readCut(buildDrill([{ name: 'shop' }]), dropping)[1]).toBe('unharmed');
 });
 
-test('the changes begin with the worst, and a wait without a measured fix gets no advice', () => {
+test('a repetition has the failures of the red and undecided cells, and leaves out amber and unchecked ones', () => {
   const drill = buildDrill([
-    { name: 'notifier', effects: { crash: { waitedMs: exactly(29_000), hasLostCoordinator: true } } },
-    { name: 'payments', inputs: inputs(true, 7) },
+    { name: 'shop', ...inCut({ lost: exactly(108) }) },
+    { name: 'audit', effects: { freeze: { mayHaveExpired: true } } },
+    { name: 'notifier', ...sink, effects: { crash: longPause } },
   ]);
-  expect(listChanges(drill)).toMatchObject([
-    { service: { name: 'payments' }, tone: 'lost', action: { kind: 'inputs', count: 7 } },
-    {
-      observation: 'It waited 29.0 s after a crash of broker 2, in which its coordinator crashed.',
-      advice: null,
-      action: { kind: 'run', runId: 'failure.1001' },
-    },
+  expect(planRepetition(drill)?.failures).toEqual([
+    { kind: 'cut', brokerIds: [3], names: ['shop'] },
+    { kind: 'freeze', brokerIds: [1], names: ['audit'] },
+  ]);
+  expect(planRepetition(buildDrill([{ name: 'notifier', ...sink }]))).toBeNull();
+});
+
+test('the changes begin with certain harm, share a cause, and leave out an ordinary pause', () => {
+  const drill = buildDrill([
+    { name: 'shipping', ...inCut({ waitedMs: exactly(12_000), waitAdvice: 'Set something.' }) },
+    { name: 'fraud', effects: { crash: { ...longPause, hasLostCoordinator: true } } },
+    { name: 'mailer', ...sink, ...inCut({ fetchedAgain: exactly(272) }) },
+    { name: 'notifier', ...sink },
+    { name: 'payments', ...relay({ count: 7 }, certain) },
+  ]);
+  const changes = listChanges(drill);
+  expect(changes.map((each) => [each.tone, nameServices(each)])).toEqual([
+    ['lost', 'payments'],
+    ['undecided', 'mailer and notifier'],
+    ['degraded', 'fraud'],
+    ['degraded', 'mailer'],
+  ]);
+  expect(changes).toMatchObject([
+    { subjects: [{ action: { kind: 'inputs', count: 7 } }] },
+    { unchecking: 'offered' },
+    { observation: 'It paused for 42 s after a crash of broker 2, in which its coordinator crashed.', advice: null },
+    { observation: 'It fetched 272 records again, and may have handled them twice.' },
   ]);
 });
 
-test('the name of a service stays text in the reports and in the command for CI', () => {
+test('the time that is left follows the measured failures, including their recovery', () => {
+  const { failures, ...drill } = buildDrill([{ name: 'shop' }]);
+  const estimate = (durationMs: number) =>
+    describeTimeLeft({ ...drill, upcoming: failures, failures: failures.map((each) => ({ ...each, durationMs })) });
+  expect([estimate(25_000), estimate(80_000)]).toEqual(['about 2 minutes', 'about 4 minutes']);
+});
+
+test('the reports have each verdict and reason, and the name of a service stays text', () => {
   const drill = buildDrill([
     { name: '<b>$(x)', ...inCut({ lost: exactly(1) }) },
     { name: 'idle', hadTraffic: false },
   ]);
-  for (const form of ['html', 'junit'] as const) {
-    const { text } = renderReport({ drill, previous: null }, form);
+  const [html, junit] = (['html', 'junit'] as const).map((form) => renderReport({ drill, previous: null }, form).text);
+  for (const text of [html, junit]) {
     expect(text).toContain('&lt;b&gt;$(x)');
     expect(text).not.toContain('<b>');
   }
-  expect(renderReport({ drill, previous: null }, 'junit').text).toContain(
-    'tests="9" failures="1" errors="0" skipped="4"',
-  );
+  expect(html).toMatch(/>Failed<.*>Not tested</s);
+  expect(junit).toContain('tests="9" failures="1" errors="0" skipped="4"');
+  expect(junit).toContain('>Network cut: 1 lost. &lt;b&gt;$(x) lost 1 acknowledged record.</failure>');
   expect(formatCiCommand(drill, 'highwater.yaml')).toBe(
     "highwater drill services --file highwater.yaml --service '<b>$(x)' --junit drill.xml -- ./start.sh",
   );

@@ -1,74 +1,98 @@
-// Decides the verdicts of a drill of the user's services. A service fails only for an effect that is certain.
+// Decides the verdicts of a drill of the user's services. A service passes only if the drill saw it do its work.
 
 import type { DrilledFailure, DrilledService, FailureKind, ServiceDrill } from '../../contract/service-drill.ts';
-import { findLikelyMs } from '../../contract/waits.ts';
-import { mayBePositive } from '../../core/interval.ts';
-import { longPauseMsMin } from '../../results/claims/stated-wait.ts';
-import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
+import { listEncounters } from './figures.ts';
+import { isLeftUnchecked, lacksComparison, listFindings } from './findings.ts';
 
 export type ServiceVerdict = 'passed' | 'failed' | 'undecided' | 'notTested';
 export type DrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
 
-/** `fails` fails the service, `doubt` leaves it undecided, and `amber` lets it pass. */
-export type Finding = {
-  readonly kind:
-    | 'lost'
-    | 'withoutResult'
-    | 'awaitedResult'
-    | 'absence'
-    | 'mayHaveLost'
-    | 'duplicated'
-    | 'wait'
-    | 'exits';
-  readonly weight: 'fails' | 'doubt' | 'amber';
-};
+/**
+ * The evidence that a pass lacks:
+ * - `ended`: the service ended after the first failure had begun, for an unknown reason
+ * - `unfinished`: the drill did not run to its end
+ * - `unobservable`: it reads without a group, and writes nothing
+ * - `sharedId`: it may be several programs
+ * - `half`: it may be the writing half of a program whose reading half is another row
+ * - `unmet`: it did not meet some kind of failure
+ * - `notChecked`: its results could not be compared with its inputs
+ * - `partial`: the drill repeated only a part of another
+ */
+export type MissingEvidence =
+  | 'ended'
+  | 'unfinished'
+  | 'unobservable'
+  | 'sharedId'
+  | 'half'
+  | 'unmet'
+  | 'notChecked'
+  | 'partial';
 
-export const weights: readonly Finding['weight'][] = ['fails', 'doubt', 'amber'];
+const hasEndedInDrill = ({ ending }: DrilledService): boolean => ending?.kind === 'during' || ending?.kind === 'after';
 
-/** Returns what is notable about some failures of a service, worst first. */
-export function listFindings(
-  { criteria }: ServiceDrill,
-  service: DrilledService,
-  encounters: readonly Encounter[],
-): Finding[] {
-  const { lost, withoutResult, duplicated, waitedMs, exitCount } = sumFigures(encounters);
-  const isTooLong = (waitedMs?.least ?? 0) > (criteria.maxWaitMs ?? Infinity);
-  const isLong = waitedMs !== null && findLikelyMs(waitedMs) > longPauseMsMin;
-  const isLossUnknown = lost !== null && lost.least === 0 && mayBePositive(lost);
-  const isResultAwaited = withoutResult?.least === 0 && mayBePositive(withoutResult);
-  const findings: (Finding | false)[] = [
-    isPositive(lost) && { kind: 'lost', weight: 'fails' },
-    isPositive(withoutResult) && { kind: 'withoutResult', weight: service.inputs?.isCertain ? 'fails' : 'amber' },
-    isResultAwaited && { kind: 'awaitedResult', weight: 'amber' },
-    encounters.some(({ absence }) => absence !== null) && { kind: 'absence', weight: 'fails' },
-    isLossUnknown && { kind: 'mayHaveLost', weight: 'doubt' },
-    isPositive(duplicated) && { kind: 'duplicated', weight: criteria.isStrict ? 'fails' : 'amber' },
-    (isTooLong || isLong) && { kind: 'wait', weight: isTooLong ? 'fails' : 'amber' },
-    exitCount > 0 && encounters.every(({ absence }) => absence === null) && { kind: 'exits', weight: 'amber' },
-  ];
-  return findings
-    .filter((each) => each !== false)
-    .sort((one, other) => weights.indexOf(one.weight) - weights.indexOf(other.weight));
+export const isTested = (service: DrilledService): boolean =>
+  service.hadTraffic && (service.presence === 'present' || hasEndedInDrill(service));
+
+/** In a repetition, a service must meet the failures that are repeated because of it. */
+export function hasMet(drill: ServiceDrill, service: DrilledService, kind: FailureKind): boolean {
+  if (service.metKinds.includes(kind)) return true;
+  if (drill.repetition === undefined) return false;
+  const met = listEncounters(drill, service, kind).filter(({ wasMet }) => wasMet);
+  const required = drill.repetition.failures.filter((each) => each.kind === kind && each.names.includes(service.name));
+  return (
+    met.length > 0 && required.every((each) => met.some(({ failure }) => failure.brokerIds[0] === each.brokerIds[0]))
+  );
 }
 
-export const isTested = ({ hadTraffic, presence }: DrilledService): boolean => hadTraffic && presence === 'present';
+export function listUnmetKinds(drill: ServiceDrill, service: DrilledService): FailureKind[] {
+  const isRequired = (kind: FailureKind): boolean =>
+    drill.repetition?.failures.some((each) => each.kind === kind && each.names.includes(service.name)) ?? true;
+  return drill.kinds.filter((kind) => isRequired(kind) && !hasMet(drill, service, kind));
+}
 
-export const listUnmetKinds = (drill: ServiceDrill, { metKinds }: DrilledService): FailureKind[] =>
-  drill.kinds.filter((kind) => !metKinds.includes(kind));
+/** Returns the readers without a known process whose results this writer may write, unless they are left unchecked. */
+export function listPossibleHalves(drill: ServiceDrill, service: DrilledService): DrilledService[] {
+  if (service.knownOnlyBy === undefined || service.readTopics.length > 0) return [];
+  return drill.services.filter(
+    (each) =>
+      each.knownOnlyBy !== undefined &&
+      each.writtenTopics.length === 0 &&
+      isTested(each) &&
+      !isLeftUnchecked(drill, each),
+  );
+}
+
+/** Returns the first thing that keeps a tested service from passing all failures, or those of one kind. */
+export function findMissingEvidence(drill: ServiceDrill, service: DrilledService, kind?: FailureKind) {
+  const isUnmet = listUnmetKinds(drill, service).some((each) => each === (kind ?? each));
+  const isWhole = kind === undefined;
+  const conditions: readonly (readonly [MissingEvidence, boolean])[] = [
+    ['ended', hasEndedInDrill(service) && (isWhole || isUnmet)],
+    ['unfinished', isWhole && (drill.phase !== 'over' || drill.problem !== null)],
+    ['unobservable', service.isUnobservable],
+    ['sharedId', service.knownOnlyBy === 'defaultId'],
+    ['half', listPossibleHalves(drill, service).length > 0],
+    ['unmet', isUnmet],
+    ['notChecked', lacksComparison(service) && !isLeftUnchecked(drill, service)],
+    ['partial', isWhole && drill.repetition !== undefined],
+  ];
+  return conditions.find(([, applies]) => applies)?.[0] ?? null;
+}
 
 /** Judges a service on all failures, or on those of one kind. */
 export function judgeService(drill: ServiceDrill, service: DrilledService, kind?: FailureKind): ServiceVerdict {
   const [worst] = listFindings(drill, service, listEncounters(drill, service, kind));
   if (worst?.weight === 'fails') return 'failed';
   if (!isTested(service)) return 'notTested';
-  const isUnmet = listUnmetKinds(drill, service).some((each) => each === (kind ?? each));
-  const isUnfinished = kind === undefined && (drill.phase !== 'over' || drill.problem !== null);
-  return worst?.weight === 'doubt' || isUnmet || isUnfinished ? 'undecided' : 'passed';
+  return worst?.weight === 'doubt' || findMissingEvidence(drill, service, kind) !== null ? 'undecided' : 'passed';
 }
+
+export const countUnattributedLost = ({ failures }: ServiceDrill): number =>
+  failures.reduce((sum, { unattributedLost = 0 }) => sum + unattributedLost, 0);
 
 export function judgeDrill(drill: ServiceDrill): DrillVerdict {
   const verdicts = drill.services.map((service) => judgeService(drill, service));
-  if (verdicts.includes('failed')) return 'failed';
+  if (verdicts.includes('failed') || countUnattributedLost(drill) > 0) return 'failed';
   const lacksNamed = drill.criteria.names.length > 0 && verdicts.includes('notTested');
   return verdicts.includes('passed') && !verdicts.includes('undecided') && !lacksNamed ? 'passed' : 'undecided';
 }

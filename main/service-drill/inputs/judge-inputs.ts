@@ -41,7 +41,7 @@ const resolutionMs = 500;
 /** The least time for which a result must be overdue. */
 const overdueMsMin = 5000;
 /** With fewer results outside the failures, nothing shows that the service gives every input one. */
-const healthyInputsMin = 10;
+export const healthyInputsMin = 10;
 /** The chance that is accepted if a filter decides about each input separately. */
 const chanceOfInputsMax = 0.0001;
 /** The chance that is accepted if a filter skips inputs in bursts, so that each failure is only one observation. */
@@ -120,7 +120,7 @@ function findStartDistance(missing: readonly PlacedInput[]): number {
 }
 
 /** Results that appear only during failures and name no input may be dead letters or fallbacks with other keys. */
-function isOnlyInFailures(times: readonly number[], periods: readonly FailurePeriod[]): boolean {
+export function isOnlyInFailures(times: readonly number[], periods: readonly FailurePeriod[]): boolean {
   const isInFailure = (atMs: number): boolean =>
     periods.some(({ fromMs, untilMs }) => atMs >= fromMs && atMs <= untilMs + overdueMsMin);
   return times.length > 0 && times.every(isInFailure);

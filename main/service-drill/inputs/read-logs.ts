@@ -63,7 +63,7 @@ export async function visitRecords(
   client: ClusterClient,
   { topic, partition, from, until }: LogRange,
   signal: AbortSignal,
-  visit: (record: RecordCursor) => void,
+  visit: (record: RecordCursor, isOpen: boolean) => void,
 ): Promise<boolean> {
   let isComplete = true;
   for (let offset = from; offset < until;) {
@@ -82,10 +82,28 @@ export async function visitRecords(
     for (const batch of iterateBatches(outcome.fetched.records)) {
       isComplete &&= batch.baseOffset <= offset && batch.recordCount === batch.lastOffsetDelta + 1;
       offset = batch.nextOffset;
-      if (transactions.stateOf(batch, batch.baseOffset) === 'aborted' || batch.isControl) continue;
+      const state = transactions.stateOf(batch, batch.baseOffset);
+      if (state === 'aborted' || batch.isControl) continue;
       const cursor = new RecordCursor(batch);
-      while (cursor.next()) if (cursor.offset >= from && cursor.offset < until) visit(cursor);
+      while (cursor.next()) if (cursor.offset >= from && cursor.offset < until) visit(cursor, state === 'open');
     }
   }
   return isComplete;
+}
+
+/** Counts the records of a range that a `read_committed` consumer can receive, and stops at `countMax`. */
+export async function countReadableRecords(client: ClusterClient, range: LogRange, countMax: number): Promise<number> {
+  const controller = new AbortController();
+  let count = 0;
+  await client.refresh([range.topic]);
+  try {
+    await visitRecords(client, range, controller.signal, (_, isOpen) => {
+      // Nothing after the first record of an open transaction can be read.
+      if (isOpen || count >= countMax) controller.abort();
+      if (!controller.signal.aborted) count += 1;
+    });
+  } catch (error) {
+    if (!controller.signal.aborted) throw error;
+  }
+  return count;
 }

@@ -3,6 +3,7 @@
 
 import type { InputPlace } from '../../contract/unanswered-inputs.ts';
 import { listPossibleIds } from '../../drills/common/possible-ids.ts';
+import type { CountedLogs } from './count-results.ts';
 import type { MatchedInput } from './input-timing.ts';
 import type { InputEvidence } from './judge-inputs.ts';
 
@@ -15,9 +16,20 @@ export type InputRecord = InputPlace & {
 
 export type Matches = Pick<InputEvidence, 'partitions' | 'unmatchedResults' | 'hasOtherInputs'> & {
   readonly inputTopics: readonly string[];
+  readonly uncomparedTopics: readonly string[];
+  /** Whether some inputs of the compared topics were left out, because their keys are missing or repeated. */
+  readonly omitsInputs: boolean;
 };
 
-type KeyUse = { readonly topic: string; isRepeated: boolean; resultMs: number | null; resultTopics: readonly string[] };
+type KeyUse = {
+  /** The keys are numbered from 1, and 0 represents every input and result without a usable key. */
+  readonly number: number;
+  readonly topic: string;
+  isRepeated: boolean;
+  resultMs: number | null;
+  resultTopics: readonly string[];
+};
+type KeptResult = { readonly key: number | null; readonly atMs: number };
 type KeptInput = Omit<InputRecord, 'key'> & { readonly use: KeyUse | null };
 
 /** A longer key is not kept, so that the number of records limits the memory. */
@@ -29,6 +41,7 @@ const uniqueShareMin = 0.8;
 export class ResultMatcher {
   readonly #keys = new Map<string, KeyUse>();
   readonly #inputs: KeptInput[] = [];
+  readonly #results: KeptResult[] = [];
   readonly #unmatched = new Map<string, number[]>();
   #sharesKeysAcrossTopics = false;
   /** Covers only the results that name exactly one input, whose key no other input has. */
@@ -39,12 +52,13 @@ export class ResultMatcher {
     this.#inputs.push({ ...input, use: isUsable ? this.#useKey(key, input.topic) : null });
   }
 
-  /** `parts` are the result's key, value and header values. */
-  addResult(topic: string, parts: readonly string[], atMs: number): void {
-    const uses = listPossibleIds(parts).flatMap((id) => this.#keys.get(id) ?? []);
+  /** `parts` are the result's key, value and header values. A result in an open transaction may still be aborted. */
+  addResult(topic: string, parts: readonly (string | null)[], atMs: number, isOpen = false): void {
+    const uses = listPossibleIds(parts.filter((part) => part !== null)).flatMap((id) => this.#keys.get(id) ?? []);
     for (const use of uses) use.resultMs = Math.min(atMs, use.resultMs ?? Infinity);
     const [named, other] = new Set(uses);
-    if (named !== undefined && other === undefined && !named.isRepeated) {
+    this.#results.push({ key: named?.number ?? (parts[0] === null ? 0 : null), atMs });
+    if (named !== undefined && other === undefined && !named.isRepeated && !isOpen) {
       const isRepeated = named.resultTopics.includes(topic);
       this.resultTimes[isRepeated ? 'repeatedMs' : 'firstMs'].push(atMs);
       if (!isRepeated) named.resultTopics = [...named.resultTopics, topic];
@@ -67,20 +81,43 @@ export class ResultMatcher {
       );
       const isComparable =
         unique.length >= uniqueShareMin * committed.length && unique.some(({ resultMs }) => resultMs !== null);
-      return isComparable ? [{ topic, unique }] : [];
+      return isComparable ? [{ topic, unique, omitsInputs: unique.length < committed.length }] : [];
     });
     if (compared.length === 0) return null;
+    const inputTopics = compared.map(({ topic }) => topic);
     return {
-      inputTopics: compared.map(({ topic }) => topic),
+      inputTopics,
+      uncomparedTopics: [...byTopic.keys()].filter((topic) => !inputTopics.includes(topic)),
+      omitsInputs: compared.some(({ omitsInputs }) => omitsInputs),
       partitions: compared.flatMap(({ unique }) => [...Map.groupBy(unique, ({ partition }) => partition).values()]),
       unmatchedResults: [...this.#unmatched.values()],
       hasOtherInputs: compared.length < byTopic.size,
     };
   }
 
+  /** Returns the ways in which the records can be counted: by key if most keys reappear in results, and all together. */
+  listCounts(): CountedLogs[] {
+    const unmatchedResults = [...this.#unmatched.values()];
+    const keptCount = this.#inputs.filter(({ use }) => use !== null && use.resultMs !== null).length;
+    const byKey = {
+      inputs: this.#inputs.map(({ use, writtenMs }) => ({ key: use?.number ?? 0, atMs: writtenMs })),
+      results: this.#results.filter((each): each is KeptResult & { readonly key: number } => each.key !== null),
+      keyCount: this.#keys.size + 1,
+      unmatchedResults,
+    };
+    const withoutKey = ({ atMs }: KeptResult) => ({ key: 0, atMs });
+    const together = {
+      inputs: byKey.inputs.map(withoutKey),
+      results: this.#results.map(withoutKey),
+      keyCount: 1,
+      unmatchedResults: [],
+    };
+    return keptCount >= uniqueShareMin * this.#inputs.length ? [byKey, together] : [together];
+  }
+
   #useKey(key: string, topic: string): KeyUse {
     const known = this.#keys.get(key);
-    const use = known ?? { topic, isRepeated: false, resultMs: null, resultTopics: [] };
+    const use = known ?? { number: this.#keys.size + 1, topic, isRepeated: false, resultMs: null, resultTopics: [] };
     use.isRepeated = known !== undefined;
     this.#sharesKeysAcrossTopics ||= use.topic !== topic;
     this.#keys.set(key, use);

@@ -3,6 +3,7 @@
 import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
 import { createStartupTopics } from '../../../main/cluster/topics/first-topics.ts';
 import type { InputComparison } from '../../../main/contract/unanswered-inputs.ts';
+import { none, upTo } from '../../../main/core/interval.ts';
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { InputComparer } from '../../../main/service-drill/inputs/input-comparer.ts';
@@ -15,8 +16,10 @@ export type DrilledSystem = {
   readonly kind: string;
   readonly comparison: InputComparison | null;
   readonly count: number;
-  /** The number of sends that the service gave up on, and the listed inputs that are not among them. */
+  /** The number of inputs that the service gave up on, and the listed inputs that are not among them. */
   readonly givenUp: number;
+  /** An input can have several sends. */
+  readonly failedSends: number;
   readonly wronglyListed: readonly string[];
 };
 
@@ -42,7 +45,7 @@ const properties = {
 export async function drillSystems(
   seed: number,
   kinds: readonly string[],
-  { failures = 12, recordsMax = 200_000 } = {},
+  { failures = 12, recordsMax = 500_000 } = {},
 ): Promise<readonly DrilledSystem[]> {
   const random = seededRandom('inputs', seed);
   const systems = kinds.map((kind, index) => {
@@ -66,8 +69,10 @@ export async function drillSystems(
   const comparer = new InputComparer({ client, clock: runtime.clock, recordsMax });
   await settle(comparer.mark(null));
   await world.runFor(10_000);
+  const startsMs: number[] = [];
   for (let failure = 0; failure < failures; failure++) {
     const [brokerId, kind] = [1 + (failure % 3), failureKinds[Math.floor(failure / 3)]];
+    startsMs.push(runtime.clock.wallMs() - 1000);
     await comparer.mark(failure);
     if (kind === 'freeze') world.pause(brokerId);
     else brokers[kind ?? 'kill'](brokerId);
@@ -81,7 +86,15 @@ export async function drillSystems(
   }
   const options = { isLast: true, signal: new AbortController().signal };
   const drilled = systems.map(async ({ kind, service }) => {
-    const comparison = await comparer.compare(service.description, options);
+    // The hardest case for a harmless service is that the brokers saw each of its failed sends rejected.
+    const effects = startsMs.map((fromMs, failure) => {
+      const failed = service.failedSendsMs.filter(
+        (atMs) => atMs >= fromMs && atMs < (startsMs[failure + 1] ?? Infinity),
+      );
+      return { failure, lost: none, duplicated: none, fetchedAgain: none, rejected: upTo(failed.length) };
+    });
+    const outcome = await comparer.compare({ ...service.description, effects }, options);
+    const comparison = typeof outcome === 'string' ? null : outcome;
     const entries = comparison?.failures ?? [];
     const listed = entries.flatMap(({ places }) => places.map((at) => `${at.topic}-${at.partition}@${at.offset}`));
     return {
@@ -89,6 +102,7 @@ export async function drillSystems(
       comparison,
       count: entries.reduce((sum, { count }) => sum + count, 0),
       givenUp: service.givenUp.size,
+      failedSends: service.failedSendsMs.length,
       wronglyListed: listed.filter((place) => !service.givenUp.has(place)),
     };
   });

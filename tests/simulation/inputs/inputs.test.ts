@@ -20,3 +20,11 @@ test('gives no figure for a service with more records than the limit', async () 
   const [beyond] = await drillSystems(1, ['relay'], { failures: 0, recordsMax: 50 });
   expect([within?.comparison?.failures, beyond?.comparison]).toEqual([[], null]);
 });
+
+test('compares services with repeated or missing keys by count, and accuses only the one whose sends failed', async () => {
+  const [relay, dropping] = await drillSystems(3, ['counted relay', 'counted expiring sends'], { failures: 2 });
+  expect(relay).toMatchObject({ comparison: { isByCount: true, isCertain: false }, count: 0 });
+  expect(dropping?.comparison).toMatchObject({ isByCount: true, isCertain: true });
+  expect(dropping?.count).toBeGreaterThan(0.8 * (dropping?.failedSends ?? Infinity));
+  expect(dropping?.count).toBeLessThanOrEqual(dropping?.failedSends ?? 0);
+});

@@ -1,6 +1,6 @@
 // `npm run campaign -- inputs [--seeds 1..50] [--only KIND]` drills simulated services, and compares their inputs with
 // their results. Each seed has four harmless services and one that drops results. The campaign fails if a harmless
-// service is accused, or if an input is listed whose result the dropping service did not give up on.
+// service is accused, or if a dropping one passes or is charged with results that it did not give up on.
 
 import { parseArgs } from 'node:util';
 import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
@@ -19,9 +19,10 @@ const take = (kinds: object, from: number, length: number): readonly string[] =>
   Array.from({ length }, (_, index) => Object.keys(kinds).at((from + index) % Object.keys(kinds).length) ?? '');
 
 function describeOutcome({ comparison, count }: DrilledSystem): string {
-  if (comparison === null) return 'without a figure';
-  if (count === 0) return 'with every result';
-  return comparison.isCertain ? 'accused' : 'amber';
+  if (comparison === null) return 'not checked';
+  const isInDoubt = count > 0 || comparison.failures.some(({ awaited, surplus = 0 }) => awaited + surplus > 0);
+  if (!isInDoubt) return comparison.isByCount ? 'passed by count' : 'passed by key';
+  return comparison.isCertain ? 'accused' : 'undecided';
 }
 
 function summarize(label: string, list: readonly DrilledSystem[]): string {
@@ -35,11 +36,12 @@ let failed = 0;
 for (let seed = first; seed <= last; seed++) {
   const mixed = [...take(harmlessKinds, seed * harmlessPerSeed, harmlessPerSeed), ...take(droppingKinds, seed, 1)];
   for (const system of await drillSystems(seed, values.only === undefined ? mixed : [values.only])) {
-    const { kind, comparison, count, givenUp, wronglyListed } = system;
-    const hasFailed = kind in harmlessKinds ? comparison?.isCertain === true : wronglyListed.length > 0;
+    const { kind, comparison, count, failedSends, wronglyListed } = system;
+    const isMisjudged = wronglyListed.length > 0 || count > failedSends || describeOutcome(system).startsWith('passed');
+    const hasFailed = kind in harmlessKinds ? comparison?.isCertain === true : isMisjudged;
     if (hasFailed) failed += 1;
     systems.push(system);
-    const figures = `${count} inputs without a result, ${givenUp} failed sends`;
+    const figures = `${count} inputs without a result, ${failedSends} failed sends`;
     console.log(`seed ${seed}${hasFailed ? ' FAILED' : ''}, ${kind}: ${describeOutcome(system)}, ${figures}`);
   }
 }

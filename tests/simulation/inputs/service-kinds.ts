@@ -41,7 +41,17 @@ const relayIf =
     accepts(input, actions.elapsedMs()) && relay(input, actions);
 const filter = (random: Random, share: number): Behavior['handle'] => relayIf(() => random.next() >= share);
 
-export const harmlessKinds: Kinds = {
+/** Chooses inputs that only a count can compare: with the keys of a few customers, or without keys. */
+function chooseCountedKeys(random: Random): Pick<Behavior, 'keyOf'> {
+  const [hasKeys, keys] = [random.next() < 0.6, Math.round(between(random, 3, 100))];
+  return { keyOf: () => (hasKeys ? `customer-${random.below(keys)}` : null) };
+}
+
+const withCountedKeys =
+  (create: (random: Random) => Behavior) =>
+  (random: Random): Behavior => ({ ...create(random), ...chooseCountedKeys(random) });
+
+const kindsWithOwnKeys = {
   relay: (random) => ({ handle: relay, sharesOutput: random.next() < 0.5 }),
   transactions: (random) => ({
     isTransactional: true,
@@ -159,9 +169,27 @@ export const harmlessKinds: Kinds = {
     const delayMs = between(random, 1000, 120_000);
     return { handle: ({ key }, { write, sleep }) => void sleep(delayMs * random.next()).then(() => write(key)) };
   },
+} satisfies Kinds;
+
+export const harmlessKinds: Kinds = {
+  ...kindsWithOwnKeys,
+  'counted relay': withCountedKeys(() => ({ handle: relay })),
+  'counted transactions': withCountedKeys(kindsWithOwnKeys.transactions),
+  'counted rare filter': withCountedKeys(kindsWithOwnKeys['rare filter']),
+  'counted filter by age': withCountedKeys(kindsWithOwnKeys['filter by age']),
+  'counted dead letters': withCountedKeys(kindsWithOwnKeys['dead letters']),
+  'counted late retries': withCountedKeys(kindsWithOwnKeys['late retries']),
+  'fan-out': () => ({ handle: ({ key }, { write }) => void Promise.all([write(key), write(key), write(key)]) }),
 };
 
+const expiringSends = (random: Random): Behavior => ({ deliveryTimeoutMs: between(random, 1000, 4000), handle: relay });
+
 export const droppingKinds: Kinds = {
+  'counted expiring sends': withCountedKeys(expiringSends),
+  'expiring fan-out': (random) => ({
+    ...expiringSends(random),
+    handle: ({ key }, { write }) => void Promise.all([write(key), write(key), write(key)]),
+  }),
   'expiring sends': (random) => ({
     deliveryTimeoutMs: between(random, 1000, 4000),
     sharesOutput: random.next() < 0.3,

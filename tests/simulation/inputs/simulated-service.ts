@@ -34,6 +34,8 @@ export class SimulatedService {
   readonly description: ComparedService;
   /** The inputs whose sends failed, as `topic-partition@offset`. Such a result may still have been stored. */
   readonly givenUp = new Set<string>();
+  /** The wall-clock time at which each failed send was made. */
+  readonly failedSendsMs: number[] = [];
   readonly #behavior: Behavior;
   readonly #queue: Fetched[] = [];
   readonly #positions = new Map<string, number>();
@@ -45,7 +47,8 @@ export class SimulatedService {
       groupIds: [name],
       inputTopics: behavior.hasPartners ? [`${name}-in`, `${name}-partners`] : [`${name}-in`],
       outputTopics: outputSuffixes.map((suffix) => `${name}-${suffix}`),
-      lostRecords: [],
+      effects: [],
+      isTransactional: behavior.isTransactional ?? false,
     };
   }
 
@@ -131,7 +134,9 @@ export class SimulatedService {
         abort: (resultKey) => send(`${name}-out`, resultKey, 'result', { isAborted: true }),
         write: async (resultKey, { topic = 'out', value: text = 'result' } = {}) => {
           const options = this.#behavior.copiesTimestamps ? { timestamp } : {};
+          const sentMs = clock.wallMs();
           const isWritten = await send(`${name}-${topic}`, resultKey, text, options);
+          if (!isWritten && topic !== 'store-changelog') this.failedSendsMs.push(sentMs);
           if (!isWritten && topic !== 'store-changelog') this.givenUp.add(`${next.topic}-${next.partition}@${offset}`);
           return isWritten;
         },

@@ -10,7 +10,7 @@ import { nodeNamerOf } from '../../../../main/core/nodes.ts';
 import { formatPause } from '../../../../main/results/claims/claim-words.ts';
 import { joinCauses, listCauses } from '../../../../main/results/episodes/failure-causes.ts';
 import { findConsumerFailure, isAfterEpisode } from '../../../../main/results/recording/consumer-failure.ts';
-import { explainVerdict } from '../../../../main/service-drill/common/headline.ts';
+import { explainVerdict } from '../../../../main/service-drill/common/reasons.ts';
 import { judgeService } from '../../../../main/service-drill/common/verdict.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { isDown } from '../../../state/skip-record.ts';

@@ -1,32 +1,69 @@
 <!-- "What to change": one entry for each cause that a drill found, worst first. -->
 <script lang="ts">
   import { plural } from '../../../../main/core/text/format.ts';
-  import type { DrillChange } from '../../../../main/service-drill/common/changes.ts';
+  import { nameServices, type ChangeAction, type DrillChange } from '../../../../main/service-drill/common/changes.ts';
   import { getPage } from '../../../state/context.ts';
   import Button from '../../../ui/Button.svelte';
   import Card from '../../../ui/Card.svelte';
+  import Menu from '../../../ui/Menu.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
   import { toListKey } from './record-lists.ts';
 
-  const { changes, onlist }: { changes: readonly DrillChange[]; onlist: (listKey: string) => void } = $props();
+  type Props = {
+    changes: readonly DrillChange[];
+    onlist: (listKey: string) => void;
+    onuncheck: (names: readonly string[], isUnchecked: boolean) => void;
+  };
+  const { changes, onlist, onuncheck }: Props = $props();
   const { router } = getPage();
 
-  function showFix({ name, producers }: DrillChange['service'], producerKey: string, lossCount: number): void {
+  const glyphs = {
+    lost: { shape: 'cross', tone: 'lost' },
+    undecided: { shape: 'ring', tone: 'muted' },
+    degraded: { shape: 'half', tone: 'degraded' },
+    muted: { shape: 'ring', tone: 'muted' },
+  } as const;
+
+  function open({ service, action }: DrillChange['subjects'][number]): void {
+    if (action?.kind === 'run') router.go('drills', ['runs', action.runId]);
+    if (action?.kind === 'inputs') onlist(toListKey(service.id, 'withoutResult'));
+    if (action?.kind !== 'fix') return;
     router.go('producers', [], {
-      producer: name,
-      topic: producers.find(({ key }) => key === producerKey)?.topic ?? '',
-      ...(lossCount > 1 && { losses: String(lossCount) }),
+      producer: service.name,
+      topic: service.producers.find(({ key }) => key === action.producerKey)?.topic ?? '',
+      ...(action.lossCount > 1 && { losses: String(action.lossCount) }),
     });
   }
+
+  function labelAction(action: ChangeAction, isShared: boolean): string {
+    if (action.kind === 'inputs') return `Show the ${isShared ? 'inputs' : plural(action.count, 'input')}`;
+    return action.kind === 'fix' ? 'Show the fix' : 'Open the run';
+  }
 </script>
+
+<!-- A shared entry lets the user choose the service. -->
+{#snippet choice(
+  { subjects }: DrillChange,
+  label: string,
+  run: (subject: DrillChange['subjects'][number]) => void,
+  look: 'quiet' | undefined,
+)}
+  {#if subjects.length > 1}
+    <Menu items={subjects.map((each) => ({ kind: 'action', label: each.service.name, run: () => run(each) }))}>
+      {#snippet trigger({ props })}<Button {...props} {...look && { look }}>{label}</Button>{/snippet}
+    </Menu>
+  {:else}<Button {...look && { look }} onclick={() => subjects.forEach(run)}>{label}</Button>{/if}
+{/snippet}
 
 <div class="changes">
   <Card title="What to change">
     <ul>
-      {#each changes as { service, tone, observation, settings, advice, action }, index (index)}
+      {#each changes as change, index (index)}
+        {const { subjects, tone, observation, settings, advice, unchecking } = $derived(change)}
+        {const action = $derived(subjects[0]?.action)}
         <li>
-          <b><StateGlyph shape={tone === 'lost' ? 'cross' : 'half'} {tone} size={10} />{service.name}</b>
+          <b><StateGlyph {...glyphs[tone]} size={10} />{nameServices(change)}</b>
           <div>
             <p><Sentence text={observation} /></p>
             {#if settings.length > 0}
@@ -36,15 +73,18 @@
             {/if}
             {#if advice}<p class="advice"><Sentence text={advice} /></p>{/if}
           </div>
-          {#if action?.kind === 'fix'}
-            <Button onclick={() => showFix(service, action.producerKey, action.lossCount)}>Show the fix</Button>
-          {:else if action?.kind === 'inputs'}
-            <Button onclick={() => onlist(toListKey(service.id, 'withoutResult'))}>
-              Show the {plural(action.count, 'input')}
-            </Button>
-          {:else if action?.kind === 'run'}
-            <Button onclick={() => router.go('drills', ['runs', action.runId])}>Open the run</Button>
-          {/if}
+          <div class="actions">
+            {#if unchecking}
+              {const isOffered = $derived(unchecking === 'offered')}
+              {@render choice(
+                change,
+                isOffered ? 'Leave unchecked' : 'Require a check',
+                ({ service }) => onuncheck([service.name], isOffered),
+                isOffered && !action ? undefined : 'quiet',
+              )}
+            {/if}
+            {#if action}{@render choice(change, labelAction(action, subjects.length > 1), open, undefined)}{/if}
+          </div>
         </li>
       {/each}
     </ul>
@@ -76,6 +116,10 @@
   b > :global(svg) {
     display: inline;
     margin-right: 6px;
+  }
+  .actions {
+    display: flex;
+    gap: 4px;
   }
   .advice {
     color: var(--text-2);

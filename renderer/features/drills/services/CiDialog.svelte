@@ -1,7 +1,7 @@
 <!-- Shows the command that runs a drill of the same services in CI. -->
 <script lang="ts">
   import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
-  import { formatCiCommand } from '../../../../main/service-drill/common/changes.ts';
+  import { formatCiCommand } from '../../../../main/service-drill/common/reports.ts';
   import { getPage } from '../../../state/context.ts';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import Dialog from '../../../ui/Dialog.svelte';

@@ -4,6 +4,7 @@
   import type { ComparedDrill } from '../../../../main/contract/service-drill.ts';
   import { buildDrillTable } from '../../../../main/service-drill/common/table.ts';
   import { getPage } from '../../../state/context.ts';
+  import Badge from '../../../ui/Badge.svelte';
   import { toListKey } from './record-lists.ts';
 
   type Props = {
@@ -15,20 +16,28 @@
   const { compared, listKey, ontoggle }: Props = $props();
   const { router } = getPage();
   const { columns, rows } = $derived(buildDrillTable(compared));
+  const verdictTones = { failed: 'lost', undecided: 'plain', passed: 'ok', notTested: 'plain' } as const;
 </script>
 
 <div class="panel-surface frame">
-  <table aria-label="Services and failures" style:min-width="{130 + columns.length * 120}px">
+  <table aria-label="Services and failures" style:min-width="{230 + columns.length * 120}px">
     <thead>
       <tr>
-        <td class="corner"></td>
+        <td class="corner" rowspan="2"></td>
+        <td class="verdicts" rowspan="2"></td>
+        <th class="group" scope="colgroup" colspan={columns.length}>A broker fails</th>
+      </tr>
+      <tr>
         {#each columns as { kind, title, detail } (kind)}<th scope="col">{title} <small>{detail}</small></th>{/each}
       </tr>
     </thead>
     <tbody>
-      {#each rows as { service, detail, cells } (service.id)}
+      {#each rows as { service, detail, verdict, label, cells } (service.id)}
         <tr>
           <th scope="row">{service.name} <small>{detail}</small></th>
+          <td class="verdict">
+            {#if label}<Badge tone={verdictTones[verdict]}>{label}</Badge>{/if}
+          </td>
           {#each cells as cell, index (index)}
             {const column = $derived(columns[index])}
             <td class={cell.tone}>
@@ -39,7 +48,7 @@
                 ></a>
               {/if}
               {#if cell.records}
-                {const key = $derived(toListKey(service.id, cell.records.measure, column?.kind))}
+                {const key = $derived(toListKey(service.id, cell.records, column?.kind))}
                 <button
                   type="button"
                   class="text"
@@ -51,7 +60,7 @@
                 </button>
               {:else}
                 <span class="text">
-                  {#if cell.tone === 'unharmed'}<Check size={13} />{/if}{cell.text}
+                  {#if cell.tone === 'unharmed'}<Check size={13} role="img" aria-label="Unharmed" />{/if}{cell.text}
                 </span>
               {/if}
               {#if cell.detail}<small>{cell.detail}</small>{/if}
@@ -76,7 +85,16 @@
     table-layout: fixed;
   }
   .corner {
-    width: 20%;
+    width: 17%;
+  }
+  .verdicts {
+    width: 92px;
+  }
+  thead .group {
+    padding-top: 6px;
+    border-bottom: 1px solid var(--line-strong);
+    font-size: var(--size-table);
+    font-weight: 500;
   }
   th {
     font-weight: 600;
@@ -104,6 +122,10 @@
     padding: 4px 10px;
     border-radius: var(--radius-control);
     background: var(--surface-2);
+  }
+  tbody .verdict {
+    padding: 0;
+    background: none;
   }
   /* The link covers its cell, and lies below the button that lists the records. */
   a {
@@ -137,10 +159,10 @@
     color: var(--ok-text);
     vertical-align: -1px;
   }
-  :is(.unharmed, .muted) .text {
+  :is(.unharmed, .unchecked, .muted) .text {
     color: var(--text-2);
   }
-  :is(.lost, .degraded, .improved) .text {
+  :is(.lost, .undecided, .degraded, .improved) .text {
     font-weight: 600;
   }
   .improved .text {
@@ -158,7 +180,10 @@
     background: var(--accent-soft);
     color: var(--accent-text);
   }
-  tbody .pending {
+  tbody .undecided {
+    box-shadow: inset 0 0 0 1px var(--line-strong);
+  }
+  tbody :is(.pending, .unchecked) {
     border: 1px dashed var(--line-strong);
     background: none;
   }

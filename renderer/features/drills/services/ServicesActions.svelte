@@ -1,5 +1,6 @@
 <!-- The buttons of the tab "Your services", for the page's head, with their dialogs. -->
 <script lang="ts">
+  import { planRepetition } from '../../../../main/service-drill/common/repetition.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
   import Button from '../../../ui/Button.svelte';
@@ -20,6 +21,10 @@
   $effect(() => {
     if (isRunning && router.query('start') !== '') router.setQuery({ start: null });
   });
+
+  const repetition = $derived(compared && planRepetition(compared.drill));
+  const repeats = $derived(router.query('start') === 'repeat' ? repetition?.drillId : undefined);
+  const tip = $derived(isStopped ? 'Start this cluster first' : undefined);
 
   let isCiOpen = $state(false);
   let isStopping = $state(false);
@@ -64,13 +69,22 @@
     <Button look="quiet" onclick={() => (isCiOpen = true)}>Run it in CI</Button>
   {/if}
   <Button
-    look="primary"
+    look={repetition ? 'quiet' : 'primary'}
     disabled={isStopped}
-    tip={isStopped ? 'Start this cluster first' : undefined}
+    {tip}
     onclick={() => router.setQuery({ start: 'yes' })}
   >
     {compared ? 'Drill again…' : 'Drill my services…'}
   </Button>
+  {#if repetition}
+    <Button look="primary" disabled={isStopped} {tip} onclick={() => router.setQuery({ start: 'repeat' })}>
+      Repeat what failed…
+    </Button>
+  {/if}
 {/if}
-{#if isConfirming}<StartDialog onstarted={showStarted} onclose={() => router.setQuery({ start: null })} />{/if}
+{#if isConfirming}<StartDialog
+    {repeats}
+    onstarted={showStarted}
+    onclose={() => router.setQuery({ start: null })}
+  />{/if}
 {#if compared}<CiDialog drill={compared.drill} bind:open={isCiOpen} />{/if}

@@ -1,6 +1,7 @@
 <!-- The tab "Your services": the preview before the first drill, a drill in progress, or its result. -->
 <script lang="ts">
   import { listChanges } from '../../../../main/service-drill/common/changes.ts';
+  import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -17,7 +18,7 @@
   import type { ShownDrill } from './shown-drill.svelte.ts';
 
   const { shown }: { shown: ShownDrill } = $props();
-  const { cluster, router, screen } = getPage();
+  const { cluster, notices, router, screen } = getPage();
 
   const { request, reload, compared, isRunning, isClusterStopped: isStopped } = $derived(shown);
   const isUndrilled = $derived(request.value?.compared === null);
@@ -29,6 +30,13 @@
   const listKey = $derived(router.query('records'));
   const list = $derived(compared && findList(compared.drill, listKey));
   const toggleList = (key: string): void => router.setQuery({ records: key === listKey ? null : key, message: null });
+
+  function leaveUnchecked(names: readonly string[], isUnchecked: boolean): void {
+    if (compared === null) return;
+    void cluster.bridge
+      .request('serviceDrill.leaveUnchecked', { drillId: compared.drill.drillId, names: [...names], isUnchecked })
+      .then(reload, (error: unknown) => notices.refused('The drill was not changed', toDisplayableError(error)));
+  }
 </script>
 
 <div class="tab">
@@ -40,7 +48,7 @@
     {#if compared.drill.services.length > 0}<DrillTable {compared} {listKey} ontoggle={toggleList} />{/if}
     {#if list}
       {#key listKey}<RecordList {list} onclose={() => toggleList(listKey)} />{/key}
-    {:else if changes.length > 0}<ChangeList {changes} onlist={toggleList} />{/if}
+    {:else if changes.length > 0}<ChangeList {changes} onlist={toggleList} onuncheck={leaveUnchecked} />{/if}
   {:else if isUndrilled}
     <DrillHeadline headline={describeUndrilled(preview, isStopped)} />
     {#if plan.refusal && !isStopped}<RefusalBox refusal={plan.refusal} />{/if}

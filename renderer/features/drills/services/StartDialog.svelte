@@ -9,15 +9,22 @@
   import FormWarning from '../../../ui/FormWarning.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
 
-  const { onstarted, onclose }: { onstarted: () => void; onclose: () => void } = $props();
+  type Props = {
+    /** The id of the drill whose red and undecided cells are repeated. */
+    repeats: string | undefined;
+    onstarted: () => void;
+    onclose: () => void;
+  };
+  const { repeats, onstarted, onclose }: Props = $props();
+  const scope = $derived(repeats === undefined ? {} : { repeats });
   const { cluster } = getPage();
-  const request = pollWhileVisible(() => cluster.bridge.request('serviceDrill.plan', {}));
+  const request = pollWhileVisible(() => cluster.bridge.request('serviceDrill.plan', scope));
   const plan = $derived(request.value);
 
   async function start(): Promise<void> {
     const confirmed = plan?.drill.services.filter(canLoseRecords).map(({ name }) => name) ?? [];
     try {
-      await cluster.bridge.request('serviceDrill.start', { confirmed });
+      await cluster.bridge.request('serviceDrill.start', { ...scope, confirmed });
     } catch (error) {
       // The plan may have changed since it was shown.
       void request.reload();
@@ -27,7 +34,7 @@
   }
 </script>
 
-<Dialog bind:open={() => true, onclose} title="Drill your services?" width={540}>
+<Dialog bind:open={() => true, onclose} title={repeats ? 'Repeat what failed?' : 'Drill your services?'} width={540}>
   <DialogForm
     onsubmit={start}
     {onclose}

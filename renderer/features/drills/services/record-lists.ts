@@ -7,7 +7,7 @@ import { mayBePositive } from '../../../../main/core/interval.ts';
 import type { Count } from '../../../../main/results/words/counted-words.ts';
 import { nameFailure } from '../../../../main/service-drill/common/failure-words.ts';
 import { listEncounters, sumFigures } from '../../../../main/service-drill/common/figures.ts';
-import type { DrillCell } from '../../../../main/service-drill/common/table.ts';
+import type { DrillCell } from '../../../../main/service-drill/common/cells.ts';
 
 export type ListedInput = InputPlace & { readonly failure: string };
 
@@ -20,7 +20,7 @@ export type DrillRecordList =
       readonly inputs: readonly ListedInput[];
     };
 
-type Measure = NonNullable<DrillCell['records']>['measure'];
+type Measure = NonNullable<DrillCell['records']>;
 
 /** Without a kind, the list covers all failures. */
 export const toListKey = (serviceId: number, measure: Measure, kind?: FailureKind): string =>

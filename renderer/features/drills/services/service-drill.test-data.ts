@@ -86,7 +86,7 @@ export const failedDrill: ServiceDrill = {
   phase: 'over',
   profile: 'laptop',
   engine: undefined,
-  criteria: { names: [], maxWaitMs: null, isStrict: false },
+  criteria: { names: [], maxWaitMs: null, isStrict: false, unchecked: [] },
   kinds,
   services,
   failures: [

@@ -1,0 +1,138 @@
+// Builds the cell of one service and one kind of failure.
+
+import type { DrilledService, FailureKind, ServiceDrill } from '../../contract/service-drill.ts';
+import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
+import { isUnknown } from '../../core/interval.ts';
+import { capitalize, formatCount } from '../../core/text/format.ts';
+import { toStatedDuration } from '../../results/claims/claim-words.ts';
+import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
+import { describeAbsence, findWorstEncounter, wordFinding } from './finding-words.ts';
+import { isLeftUnchecked, lacksComparison, listFindings, type Finding } from './findings.ts';
+import { describeUntested } from './reasons.ts';
+import { findMissingEvidence, hasMet, isTested, listUnmetKinds } from './verdict.ts';
+
+export type DrillCell = {
+  /**
+   * `lost` is certain harm, and `degraded` is amber. `unharmed` has a check mark and no color, and `improved` is green. A
+   * `pending` cell is empty.
+   */
+  readonly tone:
+    | 'lost'
+    | 'undecided'
+    | 'degraded'
+    | 'unchecked'
+    | 'unharmed'
+    | 'improved'
+    | 'muted'
+    | 'running'
+    | 'pending';
+  /** An `unharmed` cell without any effect has no text. */
+  readonly text: string;
+  readonly detail: string | null;
+  /** The run in which the stated effect was greatest. */
+  readonly runId: string | null;
+  /** Set if `text` is a count whose records can be listed. */
+  readonly records: 'lost' | 'duplicated' | 'withoutResult' | null;
+};
+
+export type Subject = { readonly drill: ServiceDrill; readonly service: DrilledService };
+type Effect = Omit<Finding, 'weight'>;
+
+const tones = { fails: 'lost', doubt: 'undecided', amber: 'degraded' } as const;
+
+function toCell(tone: DrillCell['tone'], text: string, detail?: string, runId?: string): DrillCell {
+  return { tone, text, detail: detail ?? null, runId: runId ?? null, records: null };
+}
+
+/** Returns the repeats and the pause that are too ordinary to be findings. */
+function listOrdinaryEffects(findings: readonly Finding[], encounters: readonly Encounter[]): Effect[] {
+  const repeats = encounters.filter(({ possibleRepeats }) => isPositive(possibleRepeats));
+  const pauses = encounters.filter(({ waitedMs }) => toStatedDuration(waitedMs).valueMs >= announcedPauseMsMin);
+  const effects: Effect[] = [
+    { kind: 'fetchedAgain', encounters: repeats },
+    { kind: 'wait', encounters: pauses },
+  ];
+  return effects.filter(({ kind, encounters: own }) => own.length > 0 && findings.every((each) => each.kind !== kind));
+}
+
+/** `before` is the same service in the previous drill. */
+export function buildCell(subject: Subject, kind: FailureKind, before: Subject | null): DrillCell {
+  const { drill, service } = subject;
+  const own = drill.failures.filter((each) => each.kind === kind);
+  const encounters = listEncounters(drill, service, kind);
+  const findings = listFindings(drill, service, encounters);
+  const [worst] = findings;
+  const effects = [...findings, ...listOrdinaryEffects(findings, encounters)];
+  const labels = effects.map((each) => wordFinding(service, each).label);
+  const runId = (findWorstEncounter(effects[0] ?? { kind: 'wait', encounters })?.failure ?? own[0])?.runIds[0];
+  const describe = (finding: Finding, detail = labels[1]): DrillCell => ({
+    ...toCell(tones[finding.weight], capitalize(labels[0] ?? ''), detail, runId),
+    records: findListedRecords(service, finding),
+  });
+
+  if (worst?.weight === 'fails') return describe(worst, worst.kind === 'absence' ? 'did not come back' : undefined);
+  if (drill.phase !== 'over' && own.length === 0) return toCell('pending', '');
+  if (!isTested(service)) return toCell('muted', 'Not tested', describeUntested(drill, service));
+  const isPending = own.some(({ state }) => state === 'running') || drill.upcoming.some((each) => each.kind === kind);
+  if (isPending) return toCell('running', 'Running…');
+  const interrupted = own.find(({ state }) => state === 'interrupted');
+  if (interrupted !== undefined) return toCell('muted', 'Interrupted', undefined, interrupted.runIds[0]);
+  if (own.length === 0) return toCell('muted', 'Not run');
+  if (worst?.weight === 'doubt') return describe(worst);
+  const absence = listEncounters(drill, service).find((each) => each.absence !== null);
+  const isStillAbsent = !hasMet(drill, service, kind) || encounters.every(({ waitedMs }) => waitedMs.most === null);
+  if (absence !== undefined && isStillAbsent)
+    return toCell('muted', 'Not tested', `it had ${describeAbsence(absence)}`);
+  if (!hasMet(drill, service, kind)) return { ...describeUnmet(subject, kind, encounters), runId: runId ?? null };
+
+  const caveat = findCaveat(subject, kind);
+  const improvement = before && findImprovement(subject, before, kind);
+  if (improvement) return toCell(caveat ? 'unchecked' : 'improved', improvement, joinDetails(labels[0], caveat), runId);
+  if (worst !== undefined) return describe(worst, joinDetails(labels[1], caveat));
+  if (caveat !== undefined) return toCell('unchecked', capitalize(caveat), joinDetails(...labels), runId);
+  const isPauseUnknown = effects.every((each) => each.kind !== 'wait') && encounters.some(hasUnknownPause);
+  return toCell('unharmed', labels[0] ?? '', labels[1] ?? (isPauseUnknown ? 'pause unknown' : undefined), runId);
+}
+
+const hasUnknownPause = ({ waitedMs, failure }: Encounter): boolean =>
+  isUnknown(waitedMs) && failure.state === 'finished';
+
+const joinDetails = (...details: (string | undefined)[]): string | undefined =>
+  details.filter(Boolean).join(', ') || undefined;
+
+/** Returns what keeps the cell of a service that met the failure unharmed from having a check mark. */
+function findCaveat({ drill, service }: Subject, kind: FailureKind): string | undefined {
+  const missing = findMissingEvidence(drill, service, kind);
+  if (missing === 'sharedId' || missing === 'half') return 'not identified';
+  if (!lacksComparison(service) && !isLeftUnchecked(drill, service)) return undefined;
+  const awaitsComparison = drill.phase !== 'over' && service.inputs === null && service.obstacle === undefined;
+  return awaitsComparison ? 'not checked yet' : 'not checked';
+}
+
+function findListedRecords({ inputs }: DrilledService, { kind, encounters }: Finding): DrillCell['records'] {
+  if (kind === 'withoutResult') return inputs?.isByCount ? null : kind;
+  if (kind === 'duplicated') return encounters.some(({ hasRepeatedResults }) => hasRepeatedResults) ? null : kind;
+  return kind === 'lost' ? kind : null;
+}
+
+function describeUnmet({ drill, service }: Subject, kind: FailureKind, encounters: readonly Encounter[]): DrillCell {
+  if (!listUnmetKinds(drill, service).includes(kind)) return toCell('muted', 'Not affected');
+  if (service.presence === 'ended') return toCell('undecided', 'Undecided', 'it ended');
+  if (service.isUnobservable) return toCell('undecided', 'Undecided', 'reads without a group');
+  if (drill.problem !== null) return toCell('undecided', 'Undecided', 'the drill ended early');
+  const isPartial = encounters.some(({ wasMet }) => wasMet);
+  return toCell('undecided', 'Undecided', isPartial ? 'met it only in part' : 'too little traffic');
+}
+
+/** Returns a text only if this drill has evidence against what the previous one found. */
+function findImprovement(now: Subject, before: Subject, kind: FailureKind): string | null {
+  const [worst] = listFindings(before.drill, before.service, listEncounters(before.drill, before.service, kind));
+  const earlier = sumFigures(worst?.encounters ?? []);
+  const encounters = listEncounters(now.drill, now.service, kind);
+  const hasEveryResult = encounters.every((each) => each.withoutResult?.most === 0);
+  if (worst?.kind === 'lost' && sumFigures(encounters).lost?.most === 0)
+    return `Nothing lost, was ${formatCount(earlier.lost?.least ?? 0)}`;
+  if (worst?.kind === 'withoutResult' && hasEveryResult)
+    return `No result missing, was ${formatCount(earlier.withoutResult?.least ?? 0)}`;
+  return worst?.kind === 'absence' ? 'Came back this time' : null;
+}

@@ -1,0 +1,94 @@
+// Lists what is notable about a service in some failures of a drill. Only an effect that is certain fails a service, and
+// any sign of harm that falls short of proof is a doubt.
+
+import type { DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
+import { fewRecordsMax } from '../../core/clients/pauses.ts';
+import { mayBePositive } from '../../core/interval.ts';
+import { isPositive, sumFigures, type Encounter } from './figures.ts';
+
+export type FindingKind =
+  | 'lost'
+  | 'withoutResult'
+  | 'mayHaveLost'
+  | 'awaitedResult'
+  | 'rejected'
+  | 'expired'
+  | 'absence'
+  | 'surplus'
+  | 'duplicated'
+  | 'fetchedAgain'
+  | 'wait'
+  | 'exits';
+
+/** `fails` fails the service, `doubt` leaves it undecided, and `amber` lets it pass. */
+export const weights = ['fails', 'doubt', 'amber'] as const;
+
+export type Finding = {
+  readonly kind: FindingKind;
+  readonly weight: (typeof weights)[number];
+  /** The failures that contribute to it. */
+  readonly encounters: readonly Encounter[];
+};
+
+const hasComparisonDoubt = ({ inputs }: DrilledService): boolean =>
+  inputs?.isCertain === false &&
+  inputs.failures.some(({ count, awaited, surplus = 0 }) => count + awaited + surplus > 0);
+
+/** Whether a service reads records whose results have not been compared with them. */
+export const lacksComparison = ({ readTopics, inputs }: DrilledService): boolean =>
+  readTopics.length > 0 && (inputs === null || inputs.uncomparedTopics !== undefined);
+
+/** A rare filter or an aggregation can look like thin evidence of a loss, so the user's acceptance covers that too. */
+export const isLeftUnchecked = ({ criteria }: ServiceDrill, service: DrilledService): boolean =>
+  criteria.unchecked.includes(service.name) && (lacksComparison(service) || hasComparisonDoubt(service));
+
+/** Returns the findings with the greatest weight first, and within a weight: losses, stalls, repeats and pauses. */
+export function listFindings(
+  drill: ServiceDrill,
+  service: DrilledService,
+  encounters: readonly Encounter[],
+): Finding[] {
+  const { maxWaitMs, isStrict } = drill.criteria;
+  const isCompared = !isLeftUnchecked(drill, service) || service.inputs?.isCertain === true;
+  const isUnexplained = ({ hasEveryResult }: Encounter): boolean => !hasEveryResult;
+  const find = (kind: FindingKind, weight: Finding['weight'], applies: (each: Encounter) => boolean): Finding[] => {
+    // An interrupted failure leaves every figure without an upper bound, which casts no doubt on the service.
+    const own = encounters.filter(
+      (each) => applies(each) && (weight !== 'doubt' || each.failure.state !== 'interrupted'),
+    );
+    return own.length === 0 ? [] : [{ kind, weight, encounters: own }];
+  };
+  const { lost, withoutResult, possibleRepeats } = sumFigures(encounters);
+  const tooLong = find('wait', 'fails', ({ waitedMs }) => waitedMs.least > (maxWaitMs ?? Infinity));
+  const absences = find('absence', 'fails', ({ absence }) => absence !== null);
+  const findings = [
+    ...find('lost', 'fails', (each) => isPositive(lost) && mayBeAboveZero(each.lost)),
+    ...find(
+      'withoutResult',
+      service.inputs?.isCertain ? 'fails' : 'doubt',
+      (each) => isCompared && isPositive(withoutResult) && mayBeAboveZero(each.withoutResult),
+    ),
+    ...find('mayHaveLost', 'doubt', (each) => !isPositive(lost) && mayBeAboveZero(each.lost)),
+    ...find(
+      'awaitedResult',
+      'doubt',
+      (each) => isCompared && !isPositive(withoutResult) && mayBeAboveZero(each.withoutResult),
+    ),
+    ...find('rejected', 'doubt', (each) => each.rejected !== undefined && isUnexplained(each)),
+    ...find('expired', 'doubt', (each) => each.mayHaveExpired === true && isUnexplained(each)),
+    ...absences,
+    ...find('surplus', 'doubt', ({ surplus }) => isCompared && surplus > 0),
+    ...find('duplicated', isStrict ? 'fails' : 'amber', ({ duplicated }) => isPositive(duplicated)),
+    // Clients fetch a few records ahead, and discard them when a leader changes.
+    ...find(
+      'fetchedAgain',
+      'amber',
+      (each) => (possibleRepeats?.least ?? 0) > fewRecordsMax && isPositive(each.possibleRepeats),
+    ),
+    ...(tooLong.length > 0 ? tooLong : find('wait', 'amber', ({ isPauseLong }) => isPauseLong === true)),
+    ...find('exits', 'amber', ({ exitCount }) => absences.length === 0 && exitCount > 0),
+  ];
+  return findings.sort((one, other) => weights.indexOf(one.weight) - weights.indexOf(other.weight));
+}
+
+const mayBeAboveZero = (figure: Encounter['lost']): boolean => figure !== null && mayBePositive(figure);

@@ -1,0 +1,157 @@
+// Gives the one reason for a service's verdict, and for an undecided service, the one step that would decide it.
+
+import type { DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
+import type { ComparisonObstacle } from '../../contract/unanswered-inputs.ts';
+import { formatList } from '../../core/text/format.ts';
+import { kindWords, nameFailure } from './failure-words.ts';
+import { listEncounters } from './figures.ts';
+import { wordFinding } from './finding-words.ts';
+import { isLeftUnchecked, listFindings, type Finding, type FindingKind } from './findings.ts';
+import {
+  findMissingEvidence,
+  judgeService,
+  listPossibleHalves,
+  listUnmetKinds,
+  type MissingEvidence,
+} from './verdict.ts';
+
+export type Doubt = {
+  readonly cause: FindingKind | MissingEvidence;
+  /** The subject is the service. */
+  readonly predicate: string;
+  readonly step: string;
+  /** Whether leaving the service unchecked removes this doubt. */
+  readonly canBeLeftUnchecked: boolean;
+  readonly finding: Finding | null;
+};
+
+const obstacleWords: Readonly<Record<ComparisonObstacle, string>> = {
+  noResults: 'writes no results to Kafka, so Highwater cannot see what it does with a record',
+  irregular: 'has results that match its inputs neither by key nor by count, as with a filter or an aggregation',
+  tooLarge: 'had too many records for a comparison of its inputs with its results',
+  unreadable: 'has results that could not be read back, for example because retention or compaction removed some',
+};
+
+const acceptanceStep = 'Leave it unchecked if you verify its results in another way.';
+const findingSteps: Partial<Record<FindingKind, string>> = {
+  withoutResult: 'Look for failed sends in its log. If it skips or merges inputs on purpose, leave it unchecked.',
+  awaitedResult: 'Look for failed sends in its log. If it delays results on purpose, leave it unchecked.',
+  surplus: 'Look for repeated results in its output. If it adds results on purpose, leave it unchecked.',
+  rejected: 'Let its producer retry a write that a broker rejects, and repeat the failure.',
+  expired: 'Let its producer keep trying for longer than a failure lasts, and repeat the failure.',
+};
+const comparisonDoubts: readonly FindingKind[] = ['withoutResult', 'awaitedResult', 'surplus'];
+
+function describeEnding(drill: ServiceDrill, { ending }: DrilledService): string {
+  if (ending === undefined) return 'ended while the cluster was healthy';
+  if (!('failure' in ending))
+    return ending.kind === 'early' ? 'ended before the first failure' : 'ran only for a moment';
+  const failure = drill.failures[ending.failure];
+  const name = failure === undefined ? 'a failure' : nameFailure(failure);
+  return ending.kind === 'during' ? `ended during ${name}` : `ended after the cluster had recovered from ${name}`;
+}
+
+export function describeUntested(drill: ServiceDrill, service: DrilledService): string {
+  if (service.presence === 'absent') return service.isStopped ? 'not running' : 'never connected';
+  return service.presence === 'ended' ? describeEnding(drill, service) : 'no traffic';
+}
+
+function describeUncompared({ inputs, obstacle, writtenTopics }: DrilledService): string {
+  if (inputs?.uncomparedTopics)
+    return `has no results that match its inputs from ${formatList(inputs.uncomparedTopics)}`;
+  const reason = obstacle ?? (writtenTopics.length === 0 ? 'noResults' : 'irregular');
+  return obstacleWords[reason];
+}
+
+/** Whether the results of a reader without a known process may be in the row of a writer without one. */
+const mayWriteElsewhere = ({ services }: ServiceDrill, { knownOnlyBy, writtenTopics }: DrilledService): boolean =>
+  knownOnlyBy !== undefined &&
+  writtenTopics.length === 0 &&
+  services.some((each) => each.knownOnlyBy !== undefined && each.writtenTopics.length > 0);
+
+function describeMissing(drill: ServiceDrill, service: DrilledService, cause: MissingEvidence): [string, string] {
+  switch (cause) {
+    case 'ended':
+      return [describeEnding(drill, service), 'Find the reason in its log, and drill again.'];
+    case 'unfinished':
+      return ['is undecided, because the drill did not run to its end', 'Drill again.'];
+    case 'unobservable':
+      return [
+        'reads without a group, so the brokers cannot show whether it continued',
+        'Let it read in a consumer group.',
+      ];
+    case 'sharedId':
+      return [
+        'has no known process and a default client id, so it may be several programs',
+        'Give the clients of each program one client id of its own.',
+      ];
+    case 'half': {
+      const readers = formatList(listPossibleHalves(drill, service).map(({ name }) => name));
+      return [
+        `has no known process, so it may be the half of a program that also reads as ${readers}`,
+        'Give the producer and the consumer of each program the same client id, or leave the readers unchecked.',
+      ];
+    }
+    case 'unmet': {
+      const kinds = formatList(listUnmetKinds(drill, service).map((kind) => kindWords[kind].noun));
+      return [
+        `did not meet ${kinds} at all its leaders and coordinators`,
+        'Give it a few records per second for the whole drill.',
+      ];
+    }
+    case 'notChecked':
+      if (mayWriteElsewhere(drill, service))
+        return [
+          'has no known process, so Highwater cannot tell which writes are its results',
+          'Give its producer the client id of its consumer. If it writes nothing to Kafka, leave it unchecked.',
+        ];
+      return [
+        describeUncompared(service),
+        service.obstacle === 'tooLarge' ? 'Drill it with less traffic.' : acceptanceStep,
+      ];
+    case 'partial':
+      return ['went through only the repeated failures', 'Run a whole drill for a verdict.'];
+  }
+}
+
+/** Returns null unless the service is undecided. A sign of harm comes before evidence that is merely missing. */
+export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt | null {
+  if (judgeService(drill, service) !== 'undecided') return null;
+  const missing = findMissingEvidence(drill, service);
+  const [finding] = listFindings(drill, service, listEncounters(drill, service));
+  // The figures of a row that may be several programs, or of an unfinished drill, are no basis for advice.
+  const isMissingFirst = missing === 'ended' || missing === 'unfinished' || missing === 'sharedId';
+  if (finding?.weight === 'doubt' && !isMissingFirst)
+    return {
+      cause: finding.kind,
+      predicate: wordFinding(service, finding).predicate,
+      step: findingSteps[finding.kind] ?? describeLossStep(service),
+      canBeLeftUnchecked: comparisonDoubts.includes(finding.kind),
+      finding,
+    };
+  const cause = missing ?? 'unfinished';
+  const [predicate, step] = describeMissing(drill, service, cause);
+  return { cause, predicate, step, canBeLeftUnchecked: cause === 'notChecked', finding: null };
+}
+
+const describeLossStep = ({ producers }: DrilledService): string =>
+  producers.some(({ acks }) => acks !== -1)
+    ? 'Let its producer wait for all in-sync replicas (acks=all), and repeat the failure.'
+    : 'Repeat the failure while the computer has less to do.';
+
+/** Returns the sentences on the reason for a service's verdict. */
+export function explainVerdict(drill: ServiceDrill, service: DrilledService): string {
+  const { name } = service;
+  const verdict = judgeService(drill, service);
+  if (verdict === 'notTested') return `${name} was not tested (${describeUntested(drill, service)}).`;
+  const doubt = findDoubt(drill, service);
+  if (doubt !== null) return `${name} ${doubt.predicate}.`;
+  const findings = listFindings(drill, service, listEncounters(drill, service));
+  const deciding = findings.filter(({ weight }) => weight === findings[0]?.weight);
+  const predicates = formatList(deciding.map((each) => wordFinding(service, each).predicate));
+  const sentence = `${name} ${findings.length > 0 ? predicates : 'came back after every failure'}.`;
+  if (verdict === 'passed' && isLeftUnchecked(drill, service)) return `${sentence} Its results were not checked.`;
+  return verdict === 'passed' && service.inputs?.isByCount
+    ? `${sentence} Its results were compared by count.`
+    : sentence;
+}

@@ -1,0 +1,30 @@
+// Selects the failures of a drill that are worth repeating: those behind its red and undecided cells.
+
+import type { DrilledFailure, DrilledService, DrillRepetition, ServiceDrill } from '../../contract/service-drill.ts';
+import { listEncounters } from './figures.ts';
+import { listFindings } from './findings.ts';
+import { isTested, judgeService, listUnmetKinds } from './verdict.ts';
+
+function listDecidingFailures(drill: ServiceDrill, service: DrilledService): DrilledFailure[] {
+  const harmful = listFindings(drill, service, listEncounters(drill, service))
+    .filter(({ weight }) => weight !== 'amber')
+    .flatMap(({ encounters }) => encounters.map(({ failure }) => failure));
+  // A service that has failed by not coming back has missed every later failure because of that.
+  const mayMeetThem = isTested(service) && !service.isUnobservable && judgeService(drill, service) !== 'failed';
+  const unmet = mayMeetThem && drill.problem === null ? listUnmetKinds(drill, service) : [];
+  return [...harmful, ...drill.failures.filter(({ kind }) => unmet.includes(kind))];
+}
+
+/** Returns null if there is nothing to repeat. */
+export function planRepetition(drill: ServiceDrill): DrillRepetition | null {
+  if (drill.phase !== 'over') return null;
+  const deciding = drill.services.map((service) => ({ name: service.name, own: listDecidingFailures(drill, service) }));
+  const alike = Map.groupBy(drill.failures, ({ kind, brokerIds }) => `${kind} ${brokerIds.join()}`);
+  const failures = [...alike.values()].flatMap((same) => {
+    const [first] = same;
+    const names = deciding.filter(({ own }) => same.some((each) => own.includes(each))).map(({ name }) => name);
+    const isNeeded = names.length > 0 || same.some(({ unattributedLost }) => unattributedLost !== undefined);
+    return first !== undefined && isNeeded ? { kind: first.kind, brokerIds: first.brokerIds, names } : [];
+  });
+  return failures.length === 0 ? null : { drillId: drill.drillId, failures };
+}
