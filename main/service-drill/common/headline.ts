@@ -187,11 +187,15 @@ export function describePlan(drill: ServiceDrill): { readonly summary: string; r
     drill.repetition?.failures.map(nameFailure) ?? drill.kinds.map((kind) => kindWords[kind].noun),
   );
   const names = formatList(services.map(({ name }) => name));
-  const idle = drill.criteria.traffic ? [] : services.filter(({ hadTraffic }) => !hadTraffic);
+  const { traffic = [] } = drill.criteria;
+  const startsDeclared = services.length === 0 && drill.services.some(({ isStopped }) => isStopped);
+  const idle = traffic.length > 0 ? [] : services.filter(({ hadTraffic }) => !hadTraffic);
   const summary = joinSentences([
     `The drill takes ${services.length === 0 ? 'your services' : names} through ${kinds}.`,
     drill.upcoming.length > 0 && `That takes ${describeTimeLeft(drill)}.`,
-    services.length === 0 && 'No service is connected yet, so it will wait for up to five minutes.',
+    startsDeclared && 'It starts the declared services that you have accepted, and stops them afterwards.',
+    !startsDeclared && traffic.length > 0 && `It runs ${formatList(traffic)} for traffic.`,
+    !startsDeclared && services.length === 0 && 'No service is connected yet, so it will wait for up to five minutes.',
     idle.length > 0 && `${listNames(idle)} ${idle.length === 1 ? 'has' : 'have'} no traffic now. ${trafficAdvice}`,
   ]);
   const atRisk = services.filter(canLoseRecords).map(({ name, producers }) => {

@@ -10,6 +10,7 @@ import { nodeNamerOf } from '../../../../main/core/nodes.ts';
 import { formatPause } from '../../../../main/results/claims/claim-words.ts';
 import { joinCauses, listCauses } from '../../../../main/results/episodes/failure-causes.ts';
 import { findConsumerFailure, isAfterEpisode } from '../../../../main/results/recording/consumer-failure.ts';
+import { listChanges } from '../../../../main/service-drill/common/changes.ts';
 import { explainVerdict } from '../../../../main/service-drill/common/reasons.ts';
 import { judgeService } from '../../../../main/service-drill/common/verdict.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
@@ -77,7 +78,9 @@ export function findLastDrill(name: string, drills: readonly ServiceDrill[]): La
     const service = drill.services.find((each) => each.name === name);
     if (service === undefined || drill.phase !== 'over' || drill.failures.length === 0) continue;
     const verdict = judgeService(drill, service);
-    const tone = verdict === 'failed' ? 'lost' : verdict === 'passed' ? 'ok' : null;
+    // The text of a pass can state an amber effect, which must not be green here.
+    const isListed = listChanges(drill).some(({ subjects }) => subjects.some((each) => each.service === service));
+    const tone = verdict === 'failed' ? 'lost' : verdict === 'passed' && !isListed ? 'ok' : null;
     return { drill, text: explainVerdict(drill, service), tone };
   }
   return null;
