@@ -27,6 +27,7 @@ const clusterStartEndpoints: ReadonlySet<Endpoint> = new Set([
   'services.start',
   'services.stop',
   'services.restart',
+  'workspaces.stop',
 ]);
 const clusterStartTimeoutMs = 900_000;
 const pendingRequestsMax = 64;

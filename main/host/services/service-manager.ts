@@ -114,9 +114,10 @@ export class ServiceManager {
   }
 
   compare(services: readonly ProjectService[]): ServiceChanges {
-    const { started, restarted, updated, stopped, removed } = this.#plan(services);
+    const { started, added, restarted, updated, stopped, removed } = this.#plan(services);
     const steps = [
       ['starts', 'started', started],
+      ['adds', 'added', added],
       ['restarts', 'restarted', restarted],
       ['updates', 'updated', updated],
       ['stops and removes', 'stopped and removed', stopped],
@@ -156,6 +157,7 @@ export class ServiceManager {
     const gone = this.list().filter(({ name }) => !services.some((each) => each.name === name));
     const plan = {
       started: [] as ProjectService[],
+      added: [] as ProjectService[],
       restarted: [] as ProjectService[],
       updated: [] as ProjectService[],
       stopped: gone.filter(isServiceActive),
@@ -163,7 +165,7 @@ export class ServiceManager {
     };
     for (const service of services) {
       const runner = this.#runners.get(service.name);
-      if (runner === undefined) plan[service.isTraffic ? 'updated' : 'started'].push(service);
+      if (runner === undefined) plan[service.isTraffic ? 'added' : 'started'].push(service);
       else if (isSame(runner.definition, service)) continue;
       // A change to a service that has failed is usually its fix.
       else if (isServiceActive(runner.view) || runner.view.problem !== null) plan.restarted.push(service);

@@ -15,7 +15,7 @@ function convert(text: string) {
 test('the starter project file is valid, even with the example lines uncommented', () => {
   const text = renderStarterProject({ ...header, name: '2024' });
   expect(load(text)).toMatchObject({ name: '2024', topics: [{ name: 'orders' }] });
-  const enabled = text.replaceAll(/^( *)# (?=racks|configs|users|acls| )/gm, '$1');
+  const enabled = text.replaceAll(/^( *)# (?=racks|configs|services|users|acls| )/gm, '$1');
   expect(load(enabled)).toMatchObject({ cluster: { racks: ['a', 'b', 'c'] }, acls: { length: 2 }, warnings: [] });
 });
 

@@ -41,6 +41,8 @@ topics:
     generate: { count: 100 } # or a file of records: seed: orders.jsonl
     # schema: order.avsc # registered as orders-value
 
+# services:
+#   payments: { command: npm start, directory: payments }
 # users:
 #   alice: alice-secret
 # acls:
