@@ -21,7 +21,7 @@ export async function askAboutServices(
   return answer === null ? null : /^y(?:es)?$/i.test(answer.trim());
 }
 
-/** Returns whether `up` may start the services, and says why if it may not. */
+/** Returns whether `up` may start the services, and prints the reason if it may not. */
 export async function confirmServicesOfUp(
   io: Pick<CommandConsole, 'ask' | 'note'>,
   services: readonly ProjectService[],

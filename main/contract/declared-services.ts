@@ -2,7 +2,7 @@
 // because views are recorded in runs and reports, which must not hold a service's command or output.
 
 /**
- * - `starting`: it was asked to start, and has no process yet.
+ * - `starting`: its start has begun, but it has no process yet.
  * - `restarting`: no instance runs, and one waits for `restartWallMs`.
  * - `finished`: every instance has exited with 0.
  * - `crash-loop`: it kept exiting soon after its start, and is no longer restarted.

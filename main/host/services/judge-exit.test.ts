@@ -25,7 +25,7 @@ test.each([
   });
 });
 
-test('exit code 127 means a missing program only if the shell says so', () => {
+test('exit code 127 means a missing program only if the shell reports that', () => {
   expect(judge(127, { lastLines: ['/bin/sh: 1: jaba: not found'] }).kind).toBe('failed');
   expect(judge(127).kind).toBe('restart');
 });

@@ -23,7 +23,7 @@ export type LocalSiteOptions = {
   readonly brokerScript: string;
 };
 
-/** The placeholders that have a value only on some clusters, each with what the cluster needs for it. */
+/** The placeholders that have a value only on some clusters, each with its requirement. */
 const optionalPlaceholders = new Map([
   ['registry', 'a schema registry'],
   ['secured', 'users or TLS'],

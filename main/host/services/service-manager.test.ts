@@ -149,7 +149,9 @@ test('applying a file touches only the changed services, and leaves a stopped on
   const { manager, starts, listRunning, acceptAndStart, settle } = setUp();
   await acceptAndStart('a: { command: a }, b: { command: b }, c: { command: c }, d: { command: d }');
   await settle(manager.stop(['c']));
-  const changed = parse('a: { command: a }, b: { command: b2 }, c: { command: c2 }, e: { command: e }, f: { command: f, traffic: true }');
+  const changed = parse(
+    'a: { command: a }, b: { command: b2 }, c: { command: c2 }, e: { command: e }, f: { command: f, traffic: true }',
+  );
   const { actions, question } = manager.compare(changed);
   expect(actions).toEqual([
     'starts the service e',
