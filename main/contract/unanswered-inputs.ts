@@ -15,6 +15,8 @@ export type UnansweredInputs = {
   readonly places: readonly InputPlace[];
   /** Set if a comparison by count found more results than inputs. A further result can then hide a missing one. */
   readonly hasFurtherResults?: true;
+  /** The further results that retries and inputs that were fetched again explain. Absent if there are none. */
+  readonly repeated?: number;
   /** The further results that neither a retry nor an input that was fetched again explains. Absent if there are none. */
   readonly surplus?: number;
 };

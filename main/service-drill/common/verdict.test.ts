@@ -74,6 +74,7 @@ test.each<[Omit<ServiceSketch, 'name'>, Partial<DrillCriteria>, ...string[]]>([
   [relay({ count: 1 }), accepted, 'passed', 'unchecked', 'Not checked'],
   [relay({ awaited: 6 }), {}, 'undecided', 'undecided', '6 without a result so far'],
   [relay({}, byCount), {}, 'passed', 'unharmed', 'Unharmed'],
+  [{ ...relay({ repeated: 13, hasFurtherResults: true }, byCount), ...inCut({ fetchedAgain: exactly(91) }) }, {}, 'passed', 'degraded', 'At least 13 duplicated'],
   [relay({ count: 8 }, byCount), {}, 'undecided', 'undecided', '8 results too few'],
   [relay({ surplus: 3, hasFurtherResults: true }, byCount), {}, 'undecided', 'undecided', '3 results too many'],
   [relay({}, { uncomparedTopics: ['refunds'] }), {}, 'undecided', 'unchecked', 'Not checked'],

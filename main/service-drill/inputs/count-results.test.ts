@@ -101,8 +101,8 @@ test('repeats in a later failure do not make up for missing results', () => {
 test('further results are a surplus only beyond the inputs that were fetched again', () => {
   const readThird = (fetchedAgain: number) =>
     count(except(3, [5, 3000]), { seen: { 3: { fetchedAgain: exactly(fetchedAgain) } } })?.failures[3];
-  expect(readThird(8)).toEqual({ failure: 3, count: 0, awaited: 0, places: [], hasFurtherResults: true });
-  expect(readThird(5)).toMatchObject({ surplus: 3 });
+  expect(readThird(8)).toEqual({ failure: 3, count: 0, awaited: 0, places: [], hasFurtherResults: true, repeated: 8 });
+  expect(readThird(5)).toMatchObject({ repeated: 5, surplus: 3 });
 });
 
 test('a service whose results end is not compared', () => {

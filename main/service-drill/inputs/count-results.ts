@@ -72,13 +72,14 @@ export function countResults(evidence: CountEvidence): CountJudgement | null {
   const judged = settled.map(({ stretch, ...further }) => ({ stretch, ...further, ...findDeficit(stretch, evidence) }));
   if (judged.some(({ stretch, deficit }) => deficit > 0 && stretch.hasRisenWhileHealthy)) return null;
 
-  const failures = judged.flatMap(({ stretch, deficit, blamed, surplus, hasFurtherResults }) =>
+  const failures = judged.flatMap(({ stretch, deficit, blamed, surplus, repeated, repeating, hasFurtherResults }) =>
     stretch.periods.map((period): UnansweredInputs => ({
       failure: period.failure,
       count: period === blamed ? deficit : 0,
       awaited: 0,
       places: [],
       ...(hasFurtherResults && { hasFurtherResults }),
+      ...(period === repeating && repeated > 0 && { repeated }),
       ...(period === blamed && surplus > 0 && { surplus }),
     })),
   );
@@ -194,8 +195,16 @@ function settleSurplus(
       late += arrived;
     }
   }
-  const hasFurtherResults = further > late;
-  return { surplus: Math.max(0, further - late - repeats), hasFurtherResults, hasLateResults: late > 0 };
+  const repeated = Math.min(further - late, repeats);
+  const hasRefetched = ({ failure }: FailurePeriod): boolean =>
+    effects.some((each) => each.failure === failure && each.fetchedAgain.least > 0);
+  return {
+    repeated,
+    repeating: stretch.periods.find(hasRefetched) ?? stretch.periods[0],
+    surplus: further - late - repeated,
+    hasFurtherResults: further > late,
+    hasLateResults: late > 0,
+  };
 }
 
 /** Results that the brokers lost already count as lost, and are left out. */
