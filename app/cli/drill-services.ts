@@ -66,7 +66,7 @@ async function drillRunningCluster(parsed: Arguments, criteria: Criteria, io: Co
     const plan = await connection.request('serviceDrill.plan', { names: criteria.names });
     io.note(`Cluster: ${escapeToOneLine(target.label)}`);
     if (plan.obstacles.length > 0) return report(refuse(plan), parsed, io);
-    const { summary, risk } = describePlan(plan.drill);
+    const { summary, risk } = describePlan(plan);
     const text = [summary, risk ?? []].flat().map(escapeToOneLine).join('\n');
     await confirmChange(io, parsed, target, { text, json: {}, question: `Drill the services of ${target.name}?` });
     const confirmed = plan.drill.services.filter(canLoseRecords).map(({ name }) => name);

@@ -158,7 +158,12 @@ export type ServiceDrill = {
 export type ComparedDrill = { readonly drill: ServiceDrill; readonly previous: ServiceDrill | null };
 
 /** A preview of a drill, which has not failed anything yet, with the reasons why it cannot start. */
-export type ServiceDrillPlan = { readonly drill: ServiceDrill; readonly obstacles: readonly string[] };
+export type ServiceDrillPlan = {
+  readonly drill: ServiceDrill;
+  readonly obstacles: readonly string[];
+  /** The declared services that the drill needs, and that are not running. It starts only the accepted ones. */
+  readonly stopped?: Readonly<Record<'accepted' | 'unaccepted', readonly string[]>>;
+};
 
 export const isServiceDrillId = (id: string): boolean => id.startsWith('services.');
 

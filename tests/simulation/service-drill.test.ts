@@ -90,7 +90,7 @@ test('a producer with acks=1 fails with the loss that the logs show, and the dri
   app.read('audit', 'refunds');
   await app.cluster.world.runFor(15_000);
   const plan = await app.cluster.settle(app.handlers['serviceDrill.plan']({}));
-  expect(describePlan(plan.drill).risk).toBe('checkout can lose records that it writes to orders.');
+  expect(describePlan(plan).risk).toBe('checkout can lose records that it writes to orders.');
   await expect(app.start({ confirmed: [] })).rejects.toMatchObject({ code: 'PREVIEW_OUTDATED' });
   await app.start({ confirmed: ['checkout'] });
   await app.runUntil(({ elapsedMs }) => elapsedMs > 4000);

@@ -13,6 +13,7 @@ import type { LinkedProject } from '../../project/linked-project.ts';
 import type { Project, ProjectService } from '../../project/project.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { EngineOptions } from './engine-options.ts';
+import type { DrillHandlers } from '../services/drill-with-services.ts';
 import type { ServiceConsent } from '../services/service-consent.ts';
 import type { ServiceChanges, ServiceManager } from '../services/service-manager.ts';
 
@@ -25,7 +26,6 @@ type HostedServicesOptions = {
   readonly readLinked: () => Promise<LinkedProject>;
 };
 
-type DrillHandlers = Pick<EndpointHandlers, 'serviceDrill.start'>;
 type Loaded = { readonly manager: ServiceManager; readonly consent: ServiceConsent; close(): Promise<void> };
 
 export class HostedServices {
@@ -91,14 +91,19 @@ export class HostedServices {
     };
   }
 
-  /** The result replaces the handler that starts a drill, because a drill starts the services that it needs. */
+  /** The result replaces the handlers that plan and start a drill, because a drill starts the services that it needs. */
   handlers(drill: DrillHandlers): DrillHandlers & Pick<EndpointHandlers, keyof ServiceEndpointOutputs> {
     return {
+      'serviceDrill.plan': async (input) => {
+        const [manager, plan] = [this.#manager, await drill['serviceDrill.plan'](input)];
+        if (manager === null) return plan;
+        return (await import('../services/drill-with-services.ts')).planWithServices(manager, plan);
+      },
       'serviceDrill.start': async (input) => {
-        const [manager, start] = [this.#manager, drill['serviceDrill.start']];
-        if (manager === null) return start(input);
+        const manager = this.#manager;
+        if (manager === null) return drill['serviceDrill.start'](input);
         const { runDrillWithServices } = await import('../services/drill-with-services.ts');
-        return runDrillWithServices(manager, this.#options.pushes, input, start);
+        return runDrillWithServices(manager, this.#options.pushes, input, drill);
       },
       'services.list': () => ({ services: this.list() }),
       'services.start': (input) => this.#start('start', input),

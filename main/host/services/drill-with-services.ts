@@ -4,7 +4,10 @@ import type { InputOf, OutputOf } from '../../contract/contract.ts';
 import { isServiceActive, type DeclaredService } from '../../contract/declared-services.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { PushDispatcher } from '../../contract/pushes.ts';
+import type { ServiceDrillPlan } from '../../contract/service-drill.ts';
 import type { ServiceManager } from './service-manager.ts';
+
+export type DrillHandlers = Pick<EndpointHandlers, 'serviceDrill.plan' | 'serviceDrill.start'>;
 
 /**
  * Returns the traffic and the named services, as far as they are not running. Without names, the other services are
@@ -17,13 +20,23 @@ function selectForDrill(services: readonly DeclaredService[], names: readonly st
     .map(({ name }) => name);
 }
 
+/** Adds to a plan what the drill would start, because its confirmation must say so. */
+export function planWithServices(manager: ServiceManager, plan: ServiceDrillPlan): ServiceDrillPlan {
+  const needed = selectForDrill(manager.list(), plan.drill.criteria.names);
+  const accepted = needed.filter((name) => manager.isAccepted(name));
+  return { ...plan, stopped: { accepted, unaccepted: needed.filter((name) => !accepted.includes(name)) } };
+}
+
 export async function runDrillWithServices(
   manager: ServiceManager,
   pushes: PushDispatcher,
   input: InputOf<'serviceDrill.start'>,
-  start: EndpointHandlers['serviceDrill.start'],
+  { 'serviceDrill.plan': plan, 'serviceDrill.start': start }: DrillHandlers,
 ): Promise<OutputOf<'serviceDrill.start'>> {
-  const started = await manager.startAccepted(selectForDrill(manager.list(), input.names ?? []));
+  const { drill: planned, obstacles } = await plan(input);
+  // A drill that is refused must not start anything.
+  if (obstacles.length > 0) return start(input);
+  const started = await manager.startAccepted(selectForDrill(manager.list(), planned.criteria.names));
   if (started.length === 0) return start(input);
   const end = (): Promise<void> => {
     unsubscribe();

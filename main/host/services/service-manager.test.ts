@@ -7,7 +7,9 @@ import { assertDefined } from '../../core/assert.ts';
 import { loadProject } from '../../project/load-project.ts';
 import type { ProgramCommand, ProgramExit } from '../../runtime/programs.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { runDrillWithServices } from './drill-with-services.ts';
+import { buildDrill } from '../../service-drill/common/drills.test-kit.ts';
+import { describePlan } from '../../service-drill/common/headline.ts';
+import { planWithServices, runDrillWithServices, type DrillHandlers } from './drill-with-services.ts';
 import { ServiceConsent } from './service-consent.ts';
 import { ServiceManager } from './service-manager.ts';
 
@@ -174,15 +176,35 @@ test('traffic runs from the start of a drill until its end, or its refusal', asy
   await acceptAndStart('a: { command: a }, load: { command: load, traffic: true }');
   expect(listRunning()).toEqual(['a#1']);
   const input = { names: [], isStrict: false };
+  const plan = { drill: buildDrill([]), obstacles: [] };
+  const withStart = (start: DrillHandlers['serviceDrill.start']) => ({
+    'serviceDrill.plan': () => plan,
+    'serviceDrill.start': start,
+  });
+  expect(describePlan(planWithServices(manager, plan)).summary).toContain('It starts load, and stops it afterwards.');
   const refuse = () => Promise.reject(new Error('refused'));
-  await expect(settle(runDrillWithServices(manager, pushes, input, refuse))).rejects.toThrow('refused');
+  await expect(settle(runDrillWithServices(manager, pushes, input, withStart(refuse)))).rejects.toThrow('refused');
   expect(listRunning()).toEqual(['a#1']);
   const over = { drill: { phase: 'over' } } as OutputOf<'serviceDrill.start'>;
-  await settle(runDrillWithServices(manager, pushes, input, () => over));
+  await settle(
+    runDrillWithServices(
+      manager,
+      pushes,
+      input,
+      withStart(() => over),
+    ),
+  );
   expect(listRunning()).toEqual(['a#1', 'load#1']);
   pushes.push('serviceDrill.progress', over);
   await world.runFor(10);
   expect(listRunning()).toEqual(['a#1']);
+});
+
+test('the confirmation of a drill names the services that it will not start without consent', async () => {
+  const { manager, settle } = setUp();
+  await settle(manager.load(parse('a: { command: a }')));
+  const plan = planWithServices(manager, { drill: buildDrill([]), obstacles: [] });
+  expect(describePlan(plan).summary).toContain('It does not start a until you have accepted its command');
 });
 
 test('a flood keeps only its newest lines, reports the gap, and leaves the lines of other services', async () => {

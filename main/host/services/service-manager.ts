@@ -94,10 +94,14 @@ export class ServiceManager {
     return { question: null, services: this.list() };
   }
 
+  isAccepted(name: string): boolean {
+    return this.#options.consent.ask(this.definitions.filter((each) => each.name === name)) === null;
+  }
+
   /** Starts those of the named services that the user has accepted, and returns their names. */
   async startAccepted(names: readonly string[]): Promise<string[]> {
     const wanted = this.definitions.filter(({ name }) => names.includes(name));
-    const accepted = wanted.filter((each) => this.#options.consent.ask([each]) === null);
+    const accepted = wanted.filter(({ name }) => this.isAccepted(name));
     for (const { name } of wanted.filter((each) => !accepted.includes(each)))
       this.#print(
         name,

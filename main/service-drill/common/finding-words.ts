@@ -94,7 +94,7 @@ export function wordFinding(
       const results = plural(figures.surplus, 'result');
       return {
         label: `${results} too many`,
-        predicate: `wrote ${results} more than its inputs and its repeats explain`,
+        predicate: `wrote ${results} too many, and was not seen to fetch as many inputs again`,
       };
     }
     case 'duplicated':

@@ -1,7 +1,12 @@
 // Writes the headline of a drill of the user's services, before, during and after its failures.
 
 import type { RunTone } from '../../contract/run-bar.ts';
-import { canLoseRecords, type DrilledService, type ServiceDrill } from '../../contract/service-drill.ts';
+import {
+  canLoseRecords,
+  type DrilledService,
+  type ServiceDrill,
+  type ServiceDrillPlan,
+} from '../../contract/service-drill.ts';
 import { capitalize, formatList, plural } from '../../core/text/format.ts';
 import { describeTimeLeft, kindWords, nameBrokers, nameFailure } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
@@ -181,21 +186,23 @@ export function describeDrill(drill: ServiceDrill): DrillHeadline {
 }
 
 /** Returns the sentences that the user confirms before a drill. `risk` names the producers that can lose records. */
-export function describePlan(drill: ServiceDrill): { readonly summary: string; readonly risk: string | null } {
+export function describePlan(plan: ServiceDrillPlan): { readonly summary: string; readonly risk: string | null } {
+  const { drill, stopped: { accepted = [], unaccepted = [] } = {} } = plan;
   const services = drill.services.filter(({ presence }) => presence !== 'absent');
   const kinds = formatList(
     drill.repetition?.failures.map(nameFailure) ?? drill.kinds.map((kind) => kindWords[kind].noun),
   );
   const names = formatList(services.map(({ name }) => name));
-  const { traffic = [] } = drill.criteria;
-  const startsDeclared = services.length === 0 && drill.services.some(({ isStopped }) => isStopped);
-  const idle = traffic.length > 0 ? [] : services.filter(({ hadTraffic }) => !hadTraffic);
+  const makesTraffic = drill.criteria.traffic?.some((name) => !unaccepted.includes(name)) ?? false;
+  const idle = makesTraffic ? [] : services.filter(({ hadTraffic }) => !hadTraffic);
   const summary = joinSentences([
     `The drill takes ${services.length === 0 ? 'your services' : names} through ${kinds}.`,
     drill.upcoming.length > 0 && `That takes ${describeTimeLeft(drill)}.`,
-    startsDeclared && 'It starts the declared services that you have accepted, and stops them afterwards.',
-    !startsDeclared && traffic.length > 0 && `It runs ${formatList(traffic)} for traffic.`,
-    !startsDeclared && services.length === 0 && 'No service is connected yet, so it will wait for up to five minutes.',
+    accepted.length > 0 &&
+      `It starts ${formatList(accepted)}, and stops ${chooseVerb(accepted, 'it', 'them')} afterwards.`,
+    unaccepted.length > 0 &&
+      `It does not start ${formatList(unaccepted)} until you have accepted ${chooseVerb(unaccepted, 'its command', 'their commands')}, which Start asks for.`,
+    services.length + accepted.length === 0 && 'No service is connected yet, so it will wait for up to five minutes.',
     idle.length > 0 && `${listNames(idle)} ${idle.length === 1 ? 'has' : 'have'} no traffic now. ${trafficAdvice}`,
   ]);
   const atRisk = services.filter(canLoseRecords).map(({ name, producers }) => {

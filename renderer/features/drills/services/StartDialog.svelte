@@ -48,7 +48,7 @@
     {:else if plan.obstacles.length > 0}
       {#each plan.obstacles as obstacle, index (index)}<FormWarning>{obstacle}</FormWarning>{/each}
     {:else}
-      {const { summary, risk } = $derived(describePlan(plan.drill))}
+      {const { summary, risk } = $derived(describePlan(plan))}
       <p>{summary}</p>
       {#if risk}<FormWarning>{risk}</FormWarning>{/if}
       <p class="note">The brokers of this cluster really fail. Each is repaired before the next, or when you stop.</p>

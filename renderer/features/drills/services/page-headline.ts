@@ -19,6 +19,6 @@ export function describeUndrilled(plan: ServiceDrillPlan | null, isStopped: bool
   const title = 'Do your services survive the failure of a broker?';
   if (isStopped) return { tone: 'muted', title, detail: 'Start this cluster and your services to find out.' };
   if (plan === null) return { tone: 'muted', title, detail: 'Looking for your services…' };
-  if (plan.obstacles.length === 0) return { tone: 'muted', title, detail: describePlan(plan.drill).summary };
+  if (plan.obstacles.length === 0) return { tone: 'muted', title, detail: describePlan(plan).summary };
   return { tone: 'degraded', title: 'This cluster is not ready for a drill.', detail: plan.obstacles.join(' ') };
 }
