@@ -48,6 +48,8 @@ export type DrilledService = {
   readonly ending?: Ending;
   /** Set if an absent service is declared in the project file, and is not running. */
   readonly isStopped?: true;
+  /** Set if an absent service is declared, and has only just been started. */
+  readonly isStarting?: true;
   /** Set if its process is unknown, as in a container. Unrelated programs can share a `defaultId`. */
   readonly knownOnlyBy?: 'ownId' | 'defaultId';
   readonly hadTraffic: boolean;

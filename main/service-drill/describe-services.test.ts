@@ -1,19 +1,23 @@
 import { expect, test } from 'vitest';
-import type { ClusterView } from '../contract/views.ts';
+import type { DeclaredService } from '../contract/declared-services.ts';
 import { describeService, selectServices, withAbsent } from './describe-services.ts';
 import { WatchedService } from './watched-service.ts';
 
-test('a drill lists every declared service except the traffic, and says which of the absent ones are stopped', () => {
+test('a drill lists every declared service except the traffic, and waits only for one that has just started', () => {
   const watched = ['orders', 'load'].map((name, id) => new WatchedService(id, name, 0));
   for (const service of watched) service.writtenTopics.add('orders');
-  const processes = { orders: [1], load: [2], starting: [3], crashed: [] };
-  const declaredServices = Object.entries(processes).map(([name, processIds]) => ({ name, processIds }));
+  const starts = { orders: 0, load: 0, starting: 90_000, web: 0, crashed: null };
+  const declared = Object.entries(starts).map(([name, startedWallMs]) => ({
+    name,
+    startedWallMs,
+    isTraffic: name === 'load',
+  }));
   const criteria = { names: [], maxWaitMs: null, isStrict: false, unchecked: [], traffic: ['load'] };
   const present = selectServices(watched, criteria).map((each) => describeService(each, {}));
-  const rows = withAbsent(present, criteria, { declaredServices } as unknown as ClusterView);
-  expect(rows.map(({ name, presence, isStopped }) => [name, presence, isStopped])).toEqual([
-    ['orders', 'present', undefined],
-    ['starting', 'absent', undefined],
-    ['crashed', 'absent', true],
+  expect(withAbsent(present, [], declared as DeclaredService[], 100_000)).toMatchObject([
+    { name: 'orders', presence: 'present' },
+    { name: 'starting', presence: 'absent', isStarting: true },
+    expect.not.objectContaining({ isStarting: true }),
+    { name: 'crashed', presence: 'absent', isStopped: true },
   ]);
 });

@@ -1,9 +1,9 @@
 // Turns the watched services into the rows of a drill.
 
+import type { DeclaredService } from '../contract/declared-services.ts';
 import type { ObservedProducer } from '../contract/observed-producers.ts';
 import type { DrillCriteria, DrilledProducer, DrilledService } from '../contract/service-drill.ts';
 import { nameWriter } from '../contract/service-views.ts';
-import type { ClusterView } from '../contract/views.ts';
 import { isDefaultClientId } from '../core/clients/client-libraries.ts';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../core/partitions/internal-topics.ts';
 import { dialects } from '../producers/common/dialects.ts';
@@ -67,22 +67,27 @@ export function describeService(service: WatchedService, facts: Partial<DrilledS
   };
 }
 
+/** A declared service may never use Kafka, so the drill waits for its first request only this long after its start. */
+const declaredStartMsMax = 60_000;
+
 /** Adds a row for each service that has not connected, and is named, or without names, declared in the project file. */
 export function withAbsent(
   services: readonly DrilledService[],
-  criteria: DrillCriteria,
-  view: ClusterView,
+  names: readonly string[],
+  declared: readonly DeclaredService[],
+  wallMs: number,
 ): DrilledService[] {
-  const { names, traffic = [] } = criteria;
-  const declared = (view.declaredServices ?? []).filter(({ name }) => !traffic.includes(name));
-  const expected = new Set(names.length > 0 ? names : declared.map(({ name }) => name));
+  const expected = new Set(
+    names.length > 0 ? names : declared.flatMap(({ name, isTraffic }) => (isTraffic ? [] : name)),
+  );
   const missing = [...expected].filter((name) => services.every((each) => each.name !== name));
   const absent = missing.map((name, index): DrilledService => {
-    const processIds = declared.find((each) => each.name === name)?.processIds;
+    const startedWallMs = declared.find((each) => each.name === name)?.startedWallMs;
+    const isStarting = wallMs < (startedWallMs ?? -Infinity) + declaredStartMsMax;
     return {
       ...describeAbsent(name, -1 - index),
-      processIds: processIds ?? [],
-      ...(processIds?.length === 0 && { isStopped: true }),
+      ...(startedWallMs === null && { isStopped: true }),
+      ...(isStarting && { isStarting }),
     };
   });
   return [...services, ...absent];

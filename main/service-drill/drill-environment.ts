@@ -1,5 +1,6 @@
 // The parts of a cluster that a drill of the user's services needs.
 
+import type { DeclaredService } from '../contract/declared-services.ts';
 import type { FailureRun } from '../contract/failure-runs.ts';
 import type { ObservedProducer } from '../contract/observed-producers.ts';
 import type { FailureControl, FailureRunner } from './failure-runner.ts';
@@ -18,6 +19,8 @@ export type ServiceDrillEnvironment = Pick<FailureControl, 'clock' | 'view'> & {
   readonly connections: ClientConnections;
   /** Whether the reports of a healthy broker are overdue, so that the view may be outdated. */
   readonly isViewBehind: () => boolean;
+  /** Lists the services of the project file. */
+  readonly listDeclared: () => readonly DeclaredService[];
   readonly countReadable: CountReadable;
   readonly listProducers: () => Promise<readonly ObservedProducer[]>;
   readonly readRun: (runId: string) => FailureRun;

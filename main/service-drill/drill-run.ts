@@ -15,9 +15,7 @@ import { ServiceWatcher } from './service-watcher.ts';
 import type { WatchedService } from './watched-service.ts';
 
 const pollMs = 400;
-const startWait = { quietMs: 10_000, maxMs: 5 * 60_000 };
-/** A declared service that runs may never use Kafka, so the drill waits for its first request only this long. */
-const declaredWaitMsMax = 60_000;
+const startWait = { quietMs: 10_000, declaredMs: 60_000, maxMs: 5 * 60_000 };
 /** The services work undisturbed for this long between two failures, which shows what they normally do with an input. */
 const calmMs = 5000;
 /** This outlasts the time for which a result follows a service. */
@@ -110,6 +108,7 @@ export class ServiceDrillRun {
   }
 
   #update(change: Partial<ServiceDrill>): void {
+    const { clock, listDeclared } = this.#environment;
     const view = this.#environment.view();
     const drill = { ...this.#drill, ...change, failures: this.#trials.map((trial) => trial.describe()) };
     const absentIds = new Set(
@@ -126,7 +125,11 @@ export class ServiceDrillRun {
       });
     });
     const elapsedMs = Math.round(this.#nowMs - this.#startMs);
-    this.#drill = { ...drill, elapsedMs, services: withAbsent(services, drill.criteria, view) };
+    this.#drill = {
+      ...drill,
+      elapsedMs,
+      services: withAbsent(services, drill.criteria.names, listDeclared(), clock.wallMs()),
+    };
     this.#onChange(this.#drill);
   }
 
@@ -152,8 +155,7 @@ export class ServiceDrillRun {
       const changedMs = Math.max(...activeSinceMs, ...services.map(({ firstSeenMs }) => firstSeenMs));
       const isComplete = names.every((name) => services.some((each) => each.name === name));
       const isStarting =
-        this.#nowMs < this.#startMs + declaredWaitMsMax &&
-        this.#drill.services.some(({ presence, processIds }) => presence === 'absent' && processIds.length > 0);
+        this.#nowMs < this.#startMs + startWait.declaredMs && this.#drill.services.some((each) => each.isStarting);
       return isComplete && !isStarting && activeSinceMs.length > 0 && this.#nowMs >= changedMs + startWait.quietMs;
     });
   }

@@ -25,8 +25,6 @@ type Options = ServiceDrillEnvironment & {
   readonly archive: ServiceDrillArchive;
   /** Quick rejoin shortens waits that Apache Kafka would not shorten. */
   readonly withoutQuickRejoin: (run: () => Promise<void>) => Promise<void>;
-  /** Lists the declared services that only make traffic. */
-  readonly listTraffic: () => readonly string[];
   readonly push: (drill: ComparedDrill) => void;
 };
 
@@ -89,9 +87,13 @@ export class ServiceDrillService {
   }
 
   async #plan(input: InputOf<'serviceDrill.start'>): Promise<ServiceDrillPlan> {
-    const { clock, listProducers, listTraffic, connections } = this.#options;
+    const { clock, listProducers, listDeclared, connections } = this.#options;
     const observed = await listProducers();
-    const drill = this.#create(input, listTraffic());
+    const declared = listDeclared();
+    const drill = this.#create(
+      input,
+      declared.flatMap(({ name, isTraffic }) => (isTraffic ? name : [])),
+    );
     const { criteria, repetition } = drill;
     const [view, nowMs, watcher] = [this.#options.view(), clock.monotonicMs(), new ServiceWatcher(connections)];
     watcher.observe(view, nowMs);
@@ -106,7 +108,7 @@ export class ServiceDrillService {
     const ofBrokers = hasLostBroker ? ['A broker of that drill has been removed. Run a whole drill instead.'] : [];
     const upcoming = repeated ?? new Coverage().plan(watched, view, nowMs);
     return {
-      drill: { ...drill, services: withAbsent(services, criteria, view), upcoming },
+      drill: { ...drill, services: withAbsent(services, criteria.names, declared, clock.wallMs()), upcoming },
       // The services that no name selects are not judged, and their topics need not survive.
       obstacles: this.#options.jobs.isRunning('serviceDrill')
         ? ['Another drill of your services is running.']

@@ -59,7 +59,7 @@ export function hostFailures(options: Options) {
     connections: supervisor.view.clients.services,
     isViewBehind: () => supervisor.view.producers.areReportsOverdue(clock.monotonicMs()),
     countReadable: (range, countMax) => countReadableRecords(client, range, countMax),
-    listTraffic: () => options.listDeclared().flatMap(({ name, isTraffic }) => (isTraffic ? name : [])),
+    listDeclared: options.listDeclared,
     createComparer: () => new InputComparer({ client, clock }),
     push,
   });

@@ -33,10 +33,16 @@ function describeWaiting(drill: ServiceDrill): DrillHeadline {
   const isPresent = (name: string): boolean =>
     drill.services.some((each) => each.name === name && each.presence !== 'absent');
   const awaited = [...drill.criteria.names, ...(drill.repetition?.failures.flatMap(({ names }) => names) ?? [])];
-  const starting = drill.services.filter(({ processIds }) => processIds.length > 0).map(({ name }) => name);
-  const absent = [...new Set([...awaited, ...starting])].filter((name) => !isPresent(name));
+  const absent = [...new Set(awaited)].filter((name) => !isPresent(name));
+  const starting = drill.services.filter(({ isStarting }) => isStarting);
   const limit = 'The drill waits for up to five minutes.';
   if (absent.length > 0) return { tone: 'muted', title: `Waiting for ${formatList(absent)}.`, detail: limit };
+  if (starting.length > 0)
+    return {
+      tone: 'muted',
+      title: `Waiting for ${listNames(starting)} to connect.`,
+      detail: 'The drill continues without a service that has not used the cluster a minute after its start.',
+    };
   const present = drill.services.filter(({ presence }) => presence !== 'absent');
   if (present.length === 0) return { tone: 'muted', title: 'Waiting for your services.', detail: limit };
   if (drill.services.every(({ hadTraffic }) => !hadTraffic))

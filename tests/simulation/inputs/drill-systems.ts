@@ -18,8 +18,8 @@ export type DrilledSystem = {
   readonly count: number;
   /** The number of inputs that the service gave up on, and the listed inputs that are not among them. */
   readonly givenUp: number;
-  /** An input can have several sends. */
-  readonly failedSends: number;
+  /** The failed sends whose records are in no log. An input can have several sends. */
+  readonly unstoredSends: number;
   readonly wronglyListed: readonly string[];
 };
 
@@ -88,7 +88,7 @@ export async function drillSystems(
   const drilled = systems.map(async ({ kind, service }) => {
     // The hardest case for a harmless service is that the brokers saw each of its failed sends rejected.
     const effects = startsMs.map((fromMs, failure) => {
-      const failed = service.failedSendsMs.filter(
+      const failed = [...service.failedSendsMs.values()].filter(
         (atMs) => atMs >= fromMs && atMs < (startsMs[failure + 1] ?? Infinity),
       );
       return { failure, lost: none, duplicated: none, fetchedAgain: none, rejected: upTo(failed.length) };
@@ -102,7 +102,7 @@ export async function drillSystems(
       comparison,
       count: entries.reduce((sum, { count }) => sum + count, 0),
       givenUp: service.givenUp.size,
-      failedSends: service.failedSendsMs.length,
+      unstoredSends: await service.countUnstoredSends(client),
       wronglyListed: listed.filter((place) => !service.givenUp.has(place)),
     };
   });

@@ -25,6 +25,5 @@ test('compares services with repeated or missing keys by count, and accuses only
   const [relay, dropping] = await drillSystems(3, ['counted relay', 'counted expiring sends'], { failures: 2 });
   expect(relay).toMatchObject({ comparison: { isByCount: true, isCertain: false }, count: 0 });
   expect(dropping?.comparison).toMatchObject({ isByCount: true, isCertain: true });
-  expect(dropping?.count).toBeGreaterThan(0.8 * (dropping?.failedSends ?? Infinity));
-  expect(dropping?.count).toBeLessThanOrEqual(dropping?.failedSends ?? 0);
+  expect(dropping?.count).toBe(dropping?.unstoredSends);
 });

@@ -36,12 +36,15 @@ let failed = 0;
 for (let seed = first; seed <= last; seed++) {
   const mixed = [...take(harmlessKinds, seed * harmlessPerSeed, harmlessPerSeed), ...take(droppingKinds, seed, 1)];
   for (const system of await drillSystems(seed, values.only === undefined ? mixed : [values.only])) {
-    const { kind, comparison, count, failedSends, wronglyListed } = system;
-    const isMisjudged = wronglyListed.length > 0 || count > failedSends || describeOutcome(system).startsWith('passed');
+    const { kind, comparison, count, unstoredSends, wronglyListed } = system;
+    const isMisjudged =
+      wronglyListed.length > 0 ||
+      count > unstoredSends ||
+      (unstoredSends > 0 && describeOutcome(system).startsWith('passed'));
     const hasFailed = kind in harmlessKinds ? comparison?.isCertain === true : isMisjudged;
     if (hasFailed) failed += 1;
     systems.push(system);
-    const figures = `${count} inputs without a result, ${failedSends} failed sends`;
+    const figures = `${count} inputs without a result, ${unstoredSends} sends that were not stored`;
     console.log(`seed ${seed}${hasFailed ? ' FAILED' : ''}, ${kind}: ${describeOutcome(system)}, ${figures}`);
   }
 }

@@ -34,11 +34,12 @@ export class SimulatedService {
   readonly description: ComparedService;
   /** The inputs whose sends failed, as `topic-partition@offset`. Such a result may still have been stored. */
   readonly givenUp = new Set<string>();
-  /** The wall-clock time at which each failed send was made. */
-  readonly failedSendsMs: number[] = [];
+  /** The wall-clock time at which each failed send was made, by the value of its record. */
+  readonly failedSendsMs = new Map<string, number>();
   readonly #behavior: Behavior;
   readonly #queue: Fetched[] = [];
   readonly #positions = new Map<string, number>();
+  #sendCount = 0;
 
   constructor(name: string, behavior: Behavior) {
     this.#behavior = behavior;
@@ -67,6 +68,31 @@ export class SimulatedService {
     for (const topic of inputTopics) for (const each of partitions) void this.#fetch(runtime, connect(), topic, each);
     void this.#commit(runtime, connect());
     void this.#feed(runtime, feed, feedPartner);
+  }
+
+  /** Counts the failed sends whose records are in no log. A send can fail although its record was stored. */
+  async countUnstoredSends(client: ClusterClient): Promise<number> {
+    const unstored = new Set(this.failedSendsMs.keys());
+    await client.refresh(this.description.outputTopics);
+    for (const topic of this.description.outputTopics)
+      for (const partition of partitions)
+        for (let offset = 0; unstored.size > 0;) {
+          const [outcome] = await fetchFromLeader(client, {
+            leader: client.leaderOf(topic, partition),
+            topic,
+            isolation: 'read_uncommitted',
+            ranges: [{ partition, offset, maxBytes: 1_000_000 }],
+            maxBytes: 1_000_000,
+            maxWaitMs: 0,
+          });
+          if (outcome?.kind !== 'records') throw new Error(`${topic}-${partition} could not be read`);
+          if (outcome.fetched.records.length === 0) break;
+          for (const batch of iterateBatches(outcome.fetched.records)) {
+            for (const { value } of readBatchRecords(batch)) unstored.delete(String(value));
+            offset = batch.nextOffset;
+          }
+        }
+    return unstored.size;
   }
 
   async #createProducer(runtime: Runtime, client: ClusterClient, deliveryTimeoutMs: number): Promise<Send> {
@@ -135,8 +161,9 @@ export class SimulatedService {
         write: async (resultKey, { topic = 'out', value: text = 'result' } = {}) => {
           const options = this.#behavior.copiesTimestamps ? { timestamp } : {};
           const sentMs = clock.wallMs();
-          const isWritten = await send(`${name}-${topic}`, resultKey, text, options);
-          if (!isWritten && topic !== 'store-changelog') this.failedSendsMs.push(sentMs);
+          const numbered = `${text} send${this.#sendCount++}`;
+          const isWritten = await send(`${name}-${topic}`, resultKey, numbered, options);
+          if (!isWritten && topic !== 'store-changelog') this.failedSendsMs.set(numbered, sentMs);
           if (!isWritten && topic !== 'store-changelog') this.givenUp.add(`${next.topic}-${next.partition}@${offset}`);
           return isWritten;
         },
