@@ -103,6 +103,16 @@ it('reports repeated rebalances, but not a burst at startup or rebalances that h
   expect(diagnose(5000, 15_000, 25_000, 35_000)).toBeUndefined();
 });
 
+it('does not add the rebalance of a fresh start to those that had ended before it', () => {
+  const at = (kind: string, monotonicMs: number) => ({ monotonicMs, entry: { kind } }) as JournalEvent;
+  const rebalances = (...times: number[]) => times.map((atMs) => at('group.rebalancing', atMs));
+  const diagnose = (...events: JournalEvent[]) => diagnoseGroup(groupOf(), evidenceOf([], { events }))?.cause;
+  expect(diagnose(...rebalances(5000, 12_000, 20_000, 28_000, 58_000))).toBeUndefined();
+  const loop = rebalances(25_000, 32_000, 40_000, 48_000);
+  expect(diagnose(...loop, ...rebalances(58_000))).toBe('rebalances');
+  expect(diagnose(...loop, at('group.offsetsReset', 55_000), ...rebalances(58_000))).toBeUndefined();
+});
+
 it('reports a rebalance that waits for a member, but not one that has just started', () => {
   const diagnose = (monotonicMs: number) => {
     const events = [{ monotonicMs, entry: { kind: 'group.rebalancing' } } as JournalEvent];

@@ -220,11 +220,17 @@ function explainMissingAssignment(
 
 function explainRebalances({ events, monotonicMs }: DiagnosisEvidence): GroupDiagnosis | undefined {
   const recent = events.filter((event) => monotonicMs - event.monotonicMs <= minuteMs);
-  const times = recent.flatMap((event) => (event.entry.kind === 'group.rebalancing' ? event.monotonicMs : []));
-  if (!isConstant(times, monotonicMs)) return undefined;
+  const timesOf = (list: readonly JournalEvent[]): number[] =>
+    list.flatMap((event) => (event.entry.kind === 'group.rebalancing' ? event.monotonicMs : []));
+  // A reset of the offsets or a quiet period ends a series, and the one rebalance of the next start does not revive it.
+  const sinceReset = timesOf(
+    recent.slice(recent.findLastIndex(({ entry }) => entry.kind === 'group.offsetsReset') + 1),
+  );
+  const first = sinceReset.findLastIndex((atMs, index) => atMs - (sinceReset[index - 1] ?? -Infinity) > settledMs);
+  if (!isConstant(sinceReset.slice(first), monotonicMs)) return undefined;
   const removal = recent.flatMap(({ entry }) => (entry.kind === 'group.memberRemoved' ? entry.reason : [])).at(-1);
   const detail = removal === undefined ? '' : ` (last member removed: ${removal.replace(/: not provided$/, '')})`;
-  const sentence = `The group rebalanced ${times.length} times in the last minute, which keeps interrupting its consumers${detail}.`;
+  const sentence = `The group rebalanced ${timesOf(recent).length} times in the last minute, which keeps interrupting its consumers${detail}.`;
   return { cause: 'rebalances', sentence };
 }
 
