@@ -51,6 +51,9 @@ export function buildConsumers(cluster: ClusterModel, outage: Outage, rates: Com
       const isIdle = group.members.length === 0 && card.clientIds.length === 0 && !card.wasAffected;
       if (isIdle && card.links.every(({ perSecond }) => perSecond === 0)) idleCards.set(group, card);
       if (failure?.groupId !== group.groupId) return card;
+      // A service that Highwater runs reports its own exits, so the expiry of a member that it has replaced is no news.
+      const isDeclared = cluster.facts.declaredServices?.some(({ groupIds }) => groupIds.includes(group.groupId));
+      if (isDeclared === true && failure.isRepaired) return card;
       // The headline names this failure, so the group counts as affected for as long as the headline is prominent.
       const wasAffected = card.wasAffected || cluster.facts.monotonicMs < failure.atMs + affectedMs;
       const isUnexplained = !failure.isRepaired && group.trouble === undefined;

@@ -3,7 +3,7 @@ import type { FailureResultView } from '../../../../main/contract/episode-views.
 import { between, exactly, none, upTo } from '../../../../main/core/interval.ts';
 import type { ProducerTotals } from '../../../../main/contract/producer-views.ts';
 import type { ServiceView } from '../../../../main/contract/service-views.ts';
-import type { ClusterView, GroupView, ProducerView } from '../../../../main/contract/views.ts';
+import type { ClusterView, GroupView, JournalEvent, ProducerView } from '../../../../main/contract/views.ts';
 import { applyDelta, buildClusterModel } from '../../../state/cluster-model.ts';
 import { buildTestClusterView, buildTestPartitionView, buildTestTopicView } from '../../../state/fixtures.test-data.ts';
 import { listProducerWrites } from '../../topics/active-producers/producer-totals.ts';
@@ -395,4 +395,34 @@ test('a finished command appears only if it is searched for, and an exited servi
   const graph = shopOf({ services: [...services, program('inventory', { writtenTopics: ['stock'] })], groups: [] });
   expect(namesOf(select(graph, {}).clients)).toEqual(['inventory', 'checkout']);
   expect(namesOf(select(graph, { text: 'backoffice' }).clients)).toContain('backoffice');
+});
+
+test('a declared service is no longer affected once it has replaced its expired member', () => {
+  const entry = {
+    kind: 'group.memberRemoved',
+    groupId: 'billing',
+    memberId: 'old',
+    reason: '',
+    expiredSessionMs: 9000,
+  };
+  const join = {
+    ...entry,
+    kind: 'group.memberJoined',
+    memberId: 'm',
+    clientId: 'billing',
+    protocol: 'classic',
+    replaces: null,
+  };
+  const events = [join, entry].map((each, sequence) => ({
+    sequence,
+    source: 'broker-1',
+    monotonicMs: nowMs - 5000,
+    wallMs: 1,
+    entry: each,
+  }));
+  const view = { groups: [group('billing', ['orders'], 100)], events: events as JournalEvent[] };
+  const work = { groupIds: ['billing'], writtenTopics: [], readTopics: ['orders'] };
+  const declaredServices = [{ name: 'payments', processIds: [7], bootstrap: '', hasConnected: true, ...work }];
+  expect(graphOf(['orders'], [], view).clients.some(isAffected)).toBe(true);
+  expect(graphOf(['orders'], [], { ...view, declaredServices }).clients.some(isAffected)).toBe(false);
 });
