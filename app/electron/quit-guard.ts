@@ -119,7 +119,8 @@ function buildQuitDialog(brokersUp: number): MessageBoxOptions {
   return {
     type: 'question',
     message: `${brokersUp} broker${brokersUp === 1 ? ' is' : 's are'} up`,
-    detail: 'The brokers shut down cleanly and keep their data. Connected clients will be disconnected.',
+    detail:
+      'Any services that Highwater runs are stopped first. The brokers shut down cleanly and keep their data. Connected clients will be disconnected.',
     buttons: [...choices],
     defaultId: 0,
     cancelId: 2,
@@ -136,7 +137,7 @@ function buildJobsDialog(jobs: readonly string[], throttles: readonly string[]):
     detail: [
       ...throttles,
       ...jobs,
-      'If you quit, local brokers shut down, and the next launch shows what is left.',
+      'If you quit, local brokers and their services shut down, and the next launch shows what is left.',
     ].join('\n\n'),
     buttons: [jobs.length === 0 ? 'Quit anyway' : 'Interrupt and quit', ...choices.slice(1)],
     defaultId: throttles.length > 0 ? 1 : 2,

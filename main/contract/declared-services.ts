@@ -34,11 +34,11 @@ export type DeclaredService = {
   /** A traffic service runs only during a drill or on request, and is never judged. */
   readonly isTraffic: boolean;
   readonly state: DeclaredServiceState;
-  /** A complete sentence that explains `failed` or `crash-loop`. It never quotes the service's output. */
+  /** A complete sentence that explains why an instance stays down. It never quotes the service's output. */
   readonly problem: string | null;
   /** The number of instances that the file asks for. */
   readonly instances: number;
-  /** The process that Highwater started for each running instance. It can be a shell in front of the program. */
+  /** The process that Highwater started for each running instance. It is a shell if the command needs one. */
   readonly processIds: readonly number[];
   /** The bootstrap servers that the service is given. Null until it has been started. */
   readonly address: string | null;

@@ -61,6 +61,7 @@ describe('declared services', { timeout: 120_000 }, () => {
     expect(status.services).toMatchObject([{ name: 'greeter', state: 'stopped', processIds: [] }]);
     expect(await project.cli('service', 'start', '--yes')).toMatchObject({ code: 0 });
     const first = await waitForGreeter(cluster, 'first-secret');
+    if (process.platform !== 'win32') expect(await project.list()).toMatchObject([{ processIds: [first] }]);
 
     project.write(greeter('second-secret'));
     expect(await project.cli('service', 'restart')).toMatchObject({

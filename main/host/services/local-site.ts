@@ -13,6 +13,7 @@ import {
 import { nodeProgramLauncher } from '../../runtime/node/node-programs.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
+import { replaceShell } from './replace-shell.ts';
 import { lineLengthMax } from './service-output.ts';
 import type { ServiceSite } from './service-runner.ts';
 
@@ -69,7 +70,7 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
       const allocation = lastAllocation.then(() => allocator.allocate(Math.max(0, instances - own.length)));
       lastAllocation = allocation.catch(() => undefined);
       own.push(...(await allocation));
-      return typeof command === 'string' ? shellCommand(command) : command;
+      return typeof command === 'string' ? shellCommand(replaceShell(command)) : command;
     },
     markStarted: (name, instance, pid) => supervisor.declaredServices.markStarted(name, instance, pid),
     markExited: (name, instance) => supervisor.declaredServices.markExited(name, instance),

@@ -137,7 +137,12 @@ test('a service that ignores SIGTERM is killed after its stopTimeout, and a star
   await world.runFor(4900);
   expect([listStates(), starts.length]).toEqual([{ a: 'stopping' }, 1]);
   await world.runFor(200);
-  expect(readText()).toEqual(['Started.', 'Killed, because it was still running 5.0 s after SIGTERM.', 'Started.']);
+  expect(readText()).toEqual([
+    'Started.',
+    'Stopping. It is killed unless it exits within 5.0 s.',
+    'Killed, because it was still running 5.0 s after SIGTERM.',
+    'Started.',
+  ]);
 });
 
 test('nothing starts once the cluster stops, even if a restart is in progress', async () => {

@@ -143,6 +143,11 @@ export class ServiceRunner {
     this.#options.onChange();
     const { stopTimeoutMs } = this.definition;
     const stopOne = async ({ number }: ProgramProcess): Promise<void> => {
+      this.#options.print(
+        number,
+        'note',
+        `Stopping. It is killed unless it exits within ${formatDuration(stopTimeoutMs)}.`,
+      );
       if ((await instances.stopInstance(number, stopTimeoutMs)) !== 'killed')
         return this.#options.print(number, 'note', 'Stopped.');
       const sentence = `Killed, because it was still running ${formatDuration(stopTimeoutMs)} after SIGTERM.`;
