@@ -21,6 +21,29 @@ export function isCrashing(
   return restartWallMs !== null || wallMs - (startedWallMs ?? wallMs) < provingMs;
 }
 
+/** Whether an instance has failed and stays down, while another still runs. */
+export const hasLostInstance = ({ state, problem }: DeclaredService): boolean =>
+  state === 'running' && problem !== null;
+
+export const countInstances = ({ processIds, instances }: DeclaredService): string =>
+  `${processIds.length} of ${plural(instances, 'instance')}`;
+
+/** Whether the offsets of the service's group were reset after its last exit, for example to skip a record. */
+export function isResetSinceExit({ name, lastExit }: DeclaredService, { facts, events }: ClusterModel): boolean {
+  const groupIds = facts.declaredServices?.find((each) => each.name === name)?.groupIds ?? [];
+  return (
+    lastExit !== null &&
+    events.some(
+      ({ entry, wallMs }) =>
+        entry.kind === 'group.offsetsReset' && groupIds.includes(entry.groupId) && wallMs > lastExit.wallMs,
+    )
+  );
+}
+
+/** Whether the service is down, and the user has since changed the offsets from which it would read. */
+export const awaitsStart = (service: DeclaredService, model: ClusterModel): boolean =>
+  (service.state === 'crash-loop' || service.state === 'failed') && isResetSinceExit(service, model);
+
 /** Returns the service's group with the most lag. */
 export function findMainGroup(name: string, { facts, groups }: ClusterModel): GroupView | undefined {
   const groupIds = facts.declaredServices?.find((each) => each.name === name)?.groupIds ?? [];
@@ -32,6 +55,7 @@ function describeFailure(service: DeclaredService, wallMs: number): string | nul
   const { state, crashes, lastExit } = service;
   if (state === 'failed') return lastExit === null ? 'cannot start' : 'has failed';
   if (state === 'crash-loop') return 'is in a crash loop';
+  if (hasLostInstance(service)) return `runs only ${countInstances(service)}`;
   if (!isCrashing(service, wallMs)) return null;
   return crashes > 1 || lastExit === null ? 'keeps exiting' : describeExit(lastExit);
 }
@@ -40,7 +64,8 @@ function describeFailure(service: DeclaredService, wallMs: number): string | nul
 export function listTroubles(model: ClusterModel, declared: readonly DeclaredService[]): ServiceTrouble[] {
   const failures = declared.flatMap((service): ServiceTrouble[] => {
     const { name, state, problem } = service;
-    const predicate = describeFailure(service, model.facts.wallMs);
+    const isWaiting = awaitsStart(service, model);
+    const predicate = isWaiting ? 'has not been started again' : describeFailure(service, model.facts.wallMs);
     if (predicate === null) return [];
     const group = findMainGroup(name, model);
     const lag = group?.totalLag ?? 0;
@@ -49,9 +74,9 @@ export function listTroubles(model: ClusterModel, declared: readonly DeclaredSer
       name,
       client: group === undefined ? { role: 'producer', name } : { role: 'group', name: group.groupId },
       state: 'exited',
-      key: `declared ${name} ${state === 'failed' || state === 'crash-loop' ? state : 'crashing'}`,
+      key: `declared ${name} ${state === 'failed' || state === 'crash-loop' || hasLostInstance(service) ? state : 'crashing'}`,
       sentence: `${name} ${predicate}${lag > 0 ? `, and ${amount} for it` : ''}.`,
-      detail: problem ?? undefined,
+      detail: isWaiting ? 'Its offsets were reset after its last exit.' : (problem ?? undefined),
       sinceMs: null,
       isAlarming: true,
     };

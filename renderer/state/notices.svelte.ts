@@ -169,6 +169,10 @@ export class ClusterNotices implements Notifier {
     this.#all.refused(this.#withClusterName(title), refusal, this.#hasLeft ? null : subject);
   }
 
+  dismissSubjects(subjects: readonly string[]): void {
+    if (!this.#hasLeft) this.#all.dismissSubjects(subjects);
+  }
+
   leave(): void {
     this.#hasLeft = true;
     this.#all.withdraw(({ action }) => this.#undoActions.has(action));

@@ -6,8 +6,14 @@ import type { GroupView } from '../../main/contract/views.ts';
 import { partitionName } from '../../main/core/ids.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import { getModel, getPage } from './context.ts';
-import { findMainGroup, isCrashing } from './declared-troubles.ts';
-import { findOddRecord, neighborsPerSide, type OddRecord, type PartitionSample } from './odd-record.ts';
+import { findMainGroup, isCrashing, isResetSinceExit } from './declared-troubles.ts';
+import {
+  findOddRecord,
+  findRefetchedRecord,
+  neighborsPerSide,
+  type OddRecord,
+  type PartitionSample,
+} from './odd-record.ts';
 import { pollWhileVisible } from './polled.svelte.ts';
 import { mayBeStoppedByRecord } from './skip-record.ts';
 
@@ -40,16 +46,18 @@ export function followOddRecord(findGroup: () => GroupView | undefined): { reado
   const model = getModel();
   const group = $derived(findGroup());
   // The crash of a service that Highwater runs is known at once, long before the brokers show that its group is stuck.
-  const hasCrashed = $derived(
-    group?.protocolType !== 'share' &&
-      services.list.some(
-        (each) =>
-          isCrashing(each, model.current.facts.wallMs) &&
-          findMainGroup(each.name, model.current)?.groupId === group?.groupId,
-      ),
+  const crashed = $derived(
+    services.list.find(
+      (each) =>
+        group?.protocolType !== 'share' &&
+        isCrashing(each, model.current.facts.wallMs) &&
+        findMainGroup(each.name, model.current)?.groupId === group?.groupId,
+    ),
   );
   const starts = $derived(
-    group !== undefined && (hasCrashed || mayBeStoppedByRecord(group)) ? listStarts(group, model.current) : [],
+    group !== undefined && (crashed !== undefined || mayBeStoppedByRecord(group))
+      ? listStarts(group, model.current)
+      : [],
   );
   /** The samples of the last poll. A partition is read again only if its range has changed. */
   let samples = new Map<string, PartitionSample>();
@@ -95,7 +103,9 @@ export function followOddRecord(findGroup: () => GroupView | undefined): { reado
 
   const polled = pollWhileVisible(search, { isActive: () => starts.length > 0 });
   const record = $derived.by(() => {
-    const { groupId, odd = null } = polled.value ?? {};
+    const { groupId, odd: unlike } = polled.value ?? {};
+    const keepsExiting = crashed !== undefined && crashed.crashes > 1 && !isResetSinceExit(crashed, model.current);
+    const odd = unlike ?? (keepsExiting ? findRefetchedRecord(group?.partitions ?? []) : null);
     const start = starts.find(({ topic, partition }) => topic === odd?.topic && partition === odd.partition);
     return odd !== null && groupId === group?.groupId && start !== undefined && odd.offset >= start.position
       ? odd

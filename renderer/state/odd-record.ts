@@ -3,6 +3,7 @@
 // Kafka does not show which record a consumer fails on, so the result is an observation and never a cause.
 
 import type { RecordView } from '../../main/contract/endpoints/records.ts';
+import type { GroupPartitionView } from '../../main/contract/views.ts';
 import { partitionName } from '../../main/core/ids.ts';
 import { isJson } from '../../main/serde/json/exact-json.ts';
 import type { RouteQuery } from './route.ts';
@@ -22,6 +23,8 @@ export type PartitionSample = {
 export type OddRecord = RecordPosition & {
   /** How it differs, such as "is not JSON". */
   readonly predicate: string;
+  /** True if the record is like its neighbors, and stands out only because it keeps being fetched. */
+  readonly isRefetched?: true;
 };
 
 export const neighborsPerSide = 10;
@@ -95,10 +98,23 @@ export function findOddRecord(samples: readonly PartitionSample[]): OddRecord | 
   return found[0]?.odd ?? null;
 }
 
+/** Returns the start of the records that were fetched most often, or null if no partition stands out. */
+export function findRefetchedRecord(partitions: readonly GroupPartitionView[]): OddRecord | null {
+  const [most, next] = partitions
+    .flatMap(({ topic, partition, repeatedFetch }) => (repeatedFetch ? { topic, partition, ...repeatedFetch } : []))
+    .sort((one, other) => other.count - one.count);
+  if (most === undefined || most.count === next?.count) return null;
+  const { count, ...position } = most;
+  return { ...position, predicate: `is the first of the records that were fetched ${count} times`, isRefetched: true };
+}
+
 /** `reader` is the subject of the second sentence, such as "The service". */
-export function describeOddRecord({ topic, partition, offset, predicate }: OddRecord, reader: string): string {
+export function describeOddRecord(
+  { topic, partition, offset, predicate, isRefetched }: OddRecord,
+  reader: string,
+): string {
   const record = `${partitionName(topic, partition)} at offset ${offset}`;
-  return `${record} ${predicate}, unlike the records around it. ${reader} has not committed it.`;
+  return `${record} ${predicate}${isRefetched ? '' : ', unlike the records around it'}. ${reader} has not committed it.`;
 }
 
 /** The query of the topic's records that selects the record, and offers to skip it for the group. */

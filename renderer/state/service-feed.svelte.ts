@@ -3,7 +3,7 @@
 import type { ErrorResponse } from '../../main/contract/contract.ts';
 import type { DeclaredService } from '../../main/contract/declared-services.ts';
 import { type EngineLink, toDisplayableError } from '../engine/engine-link.ts';
-import type { Notifier } from './notices.svelte.ts';
+import type { Notices } from './notices.svelte.ts';
 
 export type ServiceAction = 'start' | 'stop' | 'restart';
 
@@ -21,14 +21,16 @@ const failureWords: Readonly<Record<ServiceAction, string>> = {
   restart: 'restarted',
 };
 
+const invalidFileSubject = 'invalid project file';
+
 export class ServiceFeed {
   list = $state.raw<readonly DeclaredService[]>([]);
   refusal = $state.raw<ErrorResponse | null>(null);
   question = $state.raw<ServiceQuestion | null>(null);
   readonly #link: EngineLink;
-  readonly #notices: Pick<Notifier, 'refused'>;
+  readonly #notices: Pick<Notices, 'refused' | 'dismissSubjects'>;
 
-  constructor(link: EngineLink, notices: Pick<Notifier, 'refused'>) {
+  constructor(link: EngineLink, notices: Pick<Notices, 'refused' | 'dismissSubjects'>) {
     this.#link = link;
     this.#notices = notices;
   }
@@ -52,12 +54,11 @@ export class ServiceFeed {
 
   /** Without a name, it applies to all services. A failure is shown as a notice. */
   async act(action: ServiceAction, name?: string): Promise<void> {
-    await this.#send(action, name === undefined ? undefined : [name]).catch((error: unknown) =>
-      this.#notices.refused(
-        `${name ?? 'The services'} could not be ${failureWords[action]}`,
-        toDisplayableError(error),
-      ),
-    );
+    await this.#send(action, name === undefined ? undefined : [name]).catch((error: unknown) => {
+      const refusal = toDisplayableError(error);
+      const subject = refusal.code === 'BAD_PROJECT_FILE' ? invalidFileSubject : null;
+      this.#notices.refused(`${name ?? 'The services'} could not be ${failureWords[action]}`, refusal, subject);
+    });
   }
 
   /** Rejects if the request fails. If a command has changed meanwhile, `question` is replaced and nothing is started. */
@@ -73,10 +74,15 @@ export class ServiceFeed {
       ...(token !== undefined && { token }),
     });
     this.#take(services);
+    this.#notices.dismissSubjects([invalidFileSubject]);
     this.question = question && { ...question, action, names };
   }
 
   #take(services: readonly DeclaredService[]): void {
+    // Unlike a restart after a crash, a start on request reads the project file, which must therefore be valid again.
+    const isNewlyStarted = ({ name, crashes, startedWallMs }: DeclaredService): boolean =>
+      crashes === 0 && (startedWallMs ?? -1) > (this.list.find((each) => each.name === name)?.startedWallMs ?? -1);
+    if (services.some(isNewlyStarted)) this.#notices.dismissSubjects([invalidFileSubject]);
     this.list = services;
     this.refusal = null;
   }

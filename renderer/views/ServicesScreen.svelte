@@ -62,7 +62,7 @@
     router.setQuery({ service: client.id === selected?.id ? null : keyOf(client) });
   // A service that fails shows its output unasked, unless the user is already looking at another.
   const failingName = $derived(
-    services.list.find((each) => each.state === 'failed' || isCrashing(each, model.current.facts.wallMs))?.name,
+    services.list.find((each) => each.problem !== null || isCrashing(each, model.current.facts.wallMs))?.name,
   );
   $effect(() => {
     const service = failingName;

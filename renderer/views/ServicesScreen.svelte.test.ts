@@ -2,10 +2,10 @@ import { screen, waitFor, within } from '@testing-library/svelte';
 import { expect, onTestFinished, test } from 'vitest';
 import type { DeclaredService } from '../../main/contract/declared-services.ts';
 import type { DeclaredServiceView } from '../../main/contract/service-views.ts';
-import type { GroupView } from '../../main/contract/views.ts';
+import type { GroupView, JournalEvent } from '../../main/contract/views.ts';
 import { buildDeclaredService, buildOutputLine } from '../features/cluster/services/declared-service.test-data.ts';
 import { failedDrill, runningDrill } from '../features/drills/services/service-drill.test-data.ts';
-import type { FakeHandlers } from '../testing/fake-engine.ts';
+import { type FakeHandlers, refuse } from '../testing/fake-engine.ts';
 import { renderOnPage } from '../testing/render-on-page.ts';
 import ServicesScreen from './ServicesScreen.svelte';
 
@@ -52,6 +52,7 @@ function renderDeclared(
   view: Partial<DeclaredServiceView> = {},
   handlers: FakeHandlers = {},
   groups: readonly GroupView[] = [],
+  events: readonly JournalEvent[] = [],
 ) {
   const service = buildDeclaredService(changes);
   const work = { groupIds: [], writtenTopics: [], readTopics: [] };
@@ -62,7 +63,7 @@ function renderDeclared(
     {},
     {
       hash: '#/services',
-      cluster: { declaredServices: [declared], groups, wallMs: 60_000 },
+      cluster: { declaredServices: [declared], groups, events, wallMs: 60_000 },
       handlers: {
         'services.list': () => ({ services: [service] }),
         'services.output': () => ({ lines: [buildOutputLine(1, 'Traceback')], cursor: 1, hasGap: false }),
@@ -115,6 +116,71 @@ test('a crash is searched for its record before the group is judged to be stuck'
   );
   await waitFor(() => expect(engine.inputsOf('messages.read')[0]?.until).toEqual([{ partition: 0, offset: 5 }]));
   expect(screen.getByRole('region', { name: 'Headline' }).textContent).toContain('keeps exiting, and 4 records wait');
+});
+
+test('a service that has lost one of its instances is marked, and is in the headline and among the affected', async () => {
+  renderDeclared({ ...running, instances: 2, crashes: 2, lastExit, problem: 'Port 8080 is taken.' });
+  await screen.findByText('Traceback');
+  await findCard(/^payments Runs 1 of 2 instances/);
+  expect(screen.getByRole('region', { name: 'Headline' }).textContent).toMatch(
+    /payments runs only 1 of 2 instances\.\s*Port 8080 is taken/,
+  );
+  expect(screen.getByRole('group', { name: 'Map options' }).textContent).toMatch(/Affected\s*1/);
+});
+
+function renderCrashLoop(events: readonly JournalEvent[] = []) {
+  const position = { topic: 'orders', committedOffset: 1, logEndOffset: 5, lag: 4, memberId: null };
+  const partitions = [2, 5].map((count, partition) => ({
+    ...position,
+    partition,
+    repeatedFetch: { offset: 1, count },
+  }));
+  const group = { groupId: 'billing', protocolType: 'consumer', state: 'Empty', generation: 1, coordinator: 1 };
+  return renderDeclared(
+    { state: 'crash-loop', problem: 'It gave up.', crashes: 6, lastExit },
+    { groupIds: ['billing'] },
+    {
+      'messages.read': () => Promise.reject(new Error('The test has no records')),
+      'services.start': () => ({ question: null, services: [buildDeclaredService(running)] }),
+    },
+    [{ ...group, members: [], partitions, totalLag: 8 }],
+    events,
+  );
+}
+
+test('a service that keeps exiting leads to the records that it fetches again, even if none is odd', async () => {
+  renderCrashLoop();
+  await screen.findByRole('button', { name: 'Open the record' });
+  expect(screen.getByRole('region', { name: 'Headline' }).textContent).toContain(
+    'orders-1 at offset 1 is the first of the records that were fetched 5 times. The service has not committed it.',
+  );
+  await screen.findByRole('link', { name: 'orders-1 at offset 1' });
+});
+
+test('after a record is skipped, the headline offers to start the service', async () => {
+  const entry = { kind: 'group.offsetsReset', groupId: 'billing' };
+  const { engine, user } = renderCrashLoop([
+    { sequence: 1, source: 'supervisor', monotonicMs: 1, wallMs: 59_500, entry } as JournalEvent,
+  ]);
+  const headline = screen.getByRole('region', { name: 'Headline' });
+  const start = await within(headline).findByRole('button', { name: 'Start payments' });
+  expect(headline.textContent).toContain('Its offsets were reset after its last exit.');
+  await user.click(start);
+  expect(engine.inputsOf('services.start')).toEqual([{ names: ['payments'] }]);
+});
+
+test('the notice about an invalid project file goes once a service has been started, even from a terminal', async () => {
+  const { engine, page, user } = renderDeclared(
+    {},
+    {},
+    { 'services.start': () => refuse('BAD_PROJECT_FILE', 'The file is not valid.') },
+  );
+  await user.click(await screen.findByRole('button', { name: 'Start all' }));
+  await waitFor(() => expect(page.notices.list).toHaveLength(1));
+  engine.push('services.changed', [buildDeclaredService({ ...running, crashes: 1, lastExit })]);
+  expect(page.notices.list).toHaveLength(1);
+  engine.push('services.changed', [buildDeclaredService({ ...running, startedWallMs: 60_000 })]);
+  expect(page.notices.list).toEqual([]);
 });
 
 test('a stopped service keeps the topics that it used before the relaunch', async () => {

@@ -13,6 +13,7 @@
   import { findFailureTone } from '../../../../main/results/words/failure-card.ts';
   import { hasWaitForOldLeader } from '../../../../main/producers/common/pause-fixes.ts';
   import { getModel, getPage } from '../../../state/context.ts';
+  import { awaitsStart } from '../../../state/declared-troubles.ts';
   import { followOddRecord } from '../../../state/odd-record.svelte.ts';
   import { describeOddRecord, queryForOddRecord } from '../../../state/odd-record.ts';
   import Button from '../../../ui/Button.svelte';
@@ -34,7 +35,7 @@
     tour?: ShownTour | undefined;
   };
   const { news, onreplay, tour }: Props = $props();
-  const { router } = getPage();
+  const { router, services } = getPage();
   const model = getModel();
 
   const { status, result } = $derived(news);
@@ -86,6 +87,16 @@
     else router.go('producers', ['client'], { id: client.name });
   }
 
+  const isStartDue = $derived(
+    odd.record === null &&
+      services.list.some((each) => each.name === trouble?.name && awaitsStart(each, model.current)),
+  );
+  /** The Services screen shows the output, and asks for consent if the command has changed. */
+  function startService(trouble: ServiceTrouble): void {
+    openService(trouble);
+    void services.act('start', trouble.name);
+  }
+
   // The links of earlier versions name a failure by the time at which it began.
   onMount(() => {
     const linked = router.query('result') || router.query('replay');
@@ -135,7 +146,11 @@
     <Button onclick={() => router.go('drills', ['runs', result.runId])}>Open run</Button>
     {#if !step}<IconButton label="Dismiss the result" onclick={news.dismiss}><X size={14} /></IconButton>{/if}
   {:else if trouble && !step}
-    {#if !isDeclared(trouble.name) || router.query('service') !== trouble.name}
+    {#if isStartDue}
+      <Button look="primary" onclick={() => startService(trouble)}>
+        Start {shortenName(trouble.name, [], buttonNameLengthMax)}
+      </Button>
+    {:else if !isDeclared(trouble.name) || router.query('service') !== trouble.name}
       <Button onclick={() => openService(trouble)}>Open {shortenName(trouble.name, [], buttonNameLengthMax)}</Button>
     {/if}
     <IconButton label="Dismiss the warning" onclick={news.dismiss}><X size={14} /></IconButton>

@@ -3,7 +3,13 @@
 import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
 import type { DeclaredServiceView, ServiceView } from '../../../../main/contract/service-views.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
-import { describeExit, findMainGroup, isCrashing } from '../../../state/declared-troubles.ts';
+import {
+  countInstances,
+  describeExit,
+  findMainGroup,
+  hasLostInstance,
+  isCrashing,
+} from '../../../state/declared-troubles.ts';
 import { capitalize, formatCount, plural } from '../../../text/format.ts';
 import type { ClientState } from '../../stage/model/stage-state.ts';
 import { type MapClient, type MapLink, toPlainState } from './map-nodes.ts';
@@ -53,7 +59,7 @@ export function showDeclaration(
     declared: service,
     state: ownState ?? card.state,
     // The loss of records outlasts a process. Any other problem of a service that is not running follows from that.
-    problem: ownState === null || card.problem?.tone === 'lost' ? card.problem : null,
+    problem: ownState === null || hasLostInstance(service) || card.problem?.tone === 'lost' ? card.problem : null,
     detail: showsAddress ? view.bootstrap.replace(/,.*/, '') : `${instances}${service.command}`,
   };
 }
@@ -75,6 +81,8 @@ function findState(
   if (state === 'failed')
     return { tone: 'lost', word: state, text: lastExit === null ? 'Cannot start' : `Failed${lag}`, tip };
   if (state === 'crash-loop') return { tone: 'lost', word: state, text: `Crash loop${lag}`, tip };
+  if (hasLostInstance(service))
+    return { tone: 'degraded', word: 'incomplete', text: `Runs ${countInstances(service)}`, tip };
   if (state === 'restarting' || isCrashing(service, cluster.facts.wallMs)) {
     const exits = crashes > 1 || lastExit === null ? `Exited ${plural(crashes, 'time')}` : describeExit(lastExit);
     return { tone: 'degraded', word: 'crashing', text: `${capitalize(exits)}${lag}` };
