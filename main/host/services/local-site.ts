@@ -11,9 +11,9 @@ import {
   locateCliScript,
 } from '../../runtime/node/cluster-environment.ts';
 import { nodeProgramLauncher } from '../../runtime/node/node-programs.ts';
+import { replaceShell } from '../../runtime/node/replace-shell.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { replaceShell } from './replace-shell.ts';
 import { lineLengthMax } from './service-output.ts';
 import type { ServiceSite } from './service-runner.ts';
 
