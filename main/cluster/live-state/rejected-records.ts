@@ -9,6 +9,8 @@ export type CountedRejection = { -readonly [Name in keyof WriteRejection]: Write
 type PendingRecord = {
   /** The rejection in which the record is counted, which is its first. */
   readonly rejection: CountedRejection;
+  /** The arrival and the rejection of its latest attempt. */
+  receivedMs: number;
   rejectedMs: number;
   isResent: boolean;
   /** Whether a retry is in the log, although its acknowledgement may not have reached the client. */
@@ -29,7 +31,7 @@ export class RejectedRecords {
   /** Records with the same contents share an id, so each id has a list. */
   readonly #pending = new Map<number, PendingRecord[]>();
   /** When each of the latest accepted records arrived. The rejection of an earlier attempt can be reported later. */
-  readonly #acceptedMs = new Map<number, number>();
+  readonly #accepted = new Map<number, { readonly receivedMs: number; readonly isCounted: boolean }>();
   #count = 0;
   #hasSeenRetry = false;
   /** The records that are no longer followed, and were never seen to be accepted. */
@@ -40,17 +42,20 @@ export class RejectedRecords {
     return this.#count === 0;
   }
 
-  /** Adds the records of a batch that got a retriable error, unless another broker has already accepted their retry. */
+  /** Adds the records of a batch that got a retriable error, unless another broker has already reported their retry. */
   reject(outcome: WriteOutcome, rejection: CountedRejection): void {
     const { ids, atMs } = outcome;
-    if (ids !== null && ids.length > 0 && ids.every((id) => (this.#acceptedMs.get(id) ?? -Infinity) > atMs)) {
-      rejection.retried += ids.length;
+    const isAccepted = (id: number): boolean => (this.#accepted.get(id)?.receivedMs ?? -Infinity) > atMs;
+    const isRejectedAgain = (id: number): boolean => (this.#pending.get(id)?.at(-1)?.receivedMs ?? -Infinity) > atMs;
+    if (ids !== null && ids.length > 0 && ids.every((id) => isAccepted(id) || isRejectedAgain(id))) {
+      rejection.retried += ids.filter((id) => isAccepted(id) && this.#accepted.get(id)?.isCounted === false).length;
       return;
     }
     const known = this.#take(outcome);
     const followed = Math.min(outcome.records, pendingMax - this.#count);
     for (let index = 0; index < followed; index++) {
-      const record = known[index] ?? { rejection, rejectedMs: 0, isResent: false };
+      const record = known[index] ?? { rejection, receivedMs: 0, rejectedMs: 0, isResent: false };
+      record.receivedMs = outcome.receivedMs;
       record.rejectedMs = outcome.atMs;
       const id = outcome.ids?.[index] ?? unidentified;
       const list = this.#pending.get(id) ?? [];
@@ -116,13 +121,13 @@ export class RejectedRecords {
       .filter(({ isResent, rejectedMs }) => isResent || (!isRetrying && nowMs - rejectedMs > errorRetryMs));
   }
 
-  /** Remembers the accepted records that had no known rejection. The others have already been counted as retried. */
+  /** An accepted record that had a known rejection has already been counted as retried. */
   #noteAccepted({ ids, receivedMs }: WriteOutcome, taken: readonly (PendingRecord | undefined)[]): void {
     for (const [index, id] of (ids ?? []).entries())
-      if (taken[index] === undefined) this.#acceptedMs.set(id, receivedMs);
-    for (const id of this.#acceptedMs.keys()) {
-      if (this.#acceptedMs.size <= acceptedMax) break;
-      this.#acceptedMs.delete(id);
+      this.#accepted.set(id, { receivedMs, isCounted: taken[index] !== undefined });
+    for (const id of this.#accepted.keys()) {
+      if (this.#accepted.size <= acceptedMax) break;
+      this.#accepted.delete(id);
     }
   }
 
