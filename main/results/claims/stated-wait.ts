@@ -6,14 +6,22 @@ import { findLikelyMs } from '../../contract/waits.ts';
 
 /** From this length on, a pause needs attention. KafkaJS can give up on a send soon afterwards. */
 export const longPauseMsMin = 5000;
+/** The periods of a client can leave out this much of its pause, which may have been idle time. */
+const periodToleranceMs = 1000;
 
 /**
  * Whether a pause is amber, which it is if more than `longPauseMsMin` of it came after the repair of its failure. Any
  * client can be expected to wait while a failure lasts. Without a known repair, the whole pause counts.
  */
-export function isLongPause(row: Pick<ClientResult, 'pauseMs' | 'pauseStartMs' | 'repairMs'>): boolean {
-  const { pauseMs, pauseStartMs = 0, repairMs = pauseStartMs } = row;
-  return findLikelyMs(pauseMs) - Math.max(0, repairMs - pauseStartMs) > longPauseMsMin;
+export function isLongPause(row: Pick<ClientResult, 'pauseMs' | 'pauseStartMs' | 'repairMs' | 'periods'>): boolean {
+  const { pauseMs, pauseStartMs = 0, repairMs = pauseStartMs, periods = [] } = row;
+  const likelyMs = findLikelyMs(pauseMs);
+  // An estimated pause can come from another gap than `pauseStartMs`. Periods that cover it show when it ended.
+  const firstMs = Math.min(...periods.map(({ fromMs }) => fromMs));
+  const lastMs = Math.max(...periods.map(({ toMs }) => toMs ?? Infinity));
+  const endMs = lastMs - firstMs >= likelyMs - periodToleranceMs ? lastMs : Infinity;
+  const lateMs = likelyMs - Math.max(0, repairMs - pauseStartMs);
+  return Math.min(lateMs, endMs - (row.repairMs ?? -Infinity)) > longPauseMsMin;
 }
 
 export const isWait = ({ measure }: Pick<Claim, 'measure'>): boolean =>
