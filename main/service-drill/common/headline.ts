@@ -153,9 +153,16 @@ function describeUndecided(drill: ServiceDrill): DrillHeadline {
   const reasons = doubtful.length > namedMax ? [] : doubtful.map((service) => explainVerdict(drill, service));
   if (drill.repetition !== undefined) {
     const count = drill.failures.filter(({ state }) => state === 'finished').length;
+    const failures = count === 1 ? 'the repeated failure' : `the ${count} repeated failures`;
+    // A service that merely lacks a check is no news, but a sign of harm is.
+    const suspects = doubtful.filter((service) => findDoubt(drill, service)?.cause !== 'notChecked');
+    const outcome =
+      suspects.length === 0
+        ? 'No service failed in'
+        : `${nameShare(drill, suspects)} ${chooseVerb(suspects, 'is', 'are')} undecided after`;
     return {
       tone: 'muted',
-      title: `No service failed in ${count === 1 ? 'the repeated failure' : `the ${count} repeated failures`}.`,
+      title: `${outcome} ${failures}.`,
       detail: joinSentences([
         ...reasons,
         explain(drill, 'notTested', 'were not tested'),

@@ -38,7 +38,8 @@ const findingSteps: Partial<Record<FindingKind, string>> = {
   awaitedResult: 'Look for failed sends in its log. If it delays results on purpose, leave it unchecked.',
   surplus: 'Look for repeated results in its output. If it adds results on purpose, leave it unchecked.',
   rejected: 'Let its producer retry a write that a broker rejects, and repeat the failure.',
-  expired: 'Let its producer keep trying for longer than a failure lasts, and repeat the failure.',
+  expired:
+    'Let its producer keep trying for longer than a failure lasts (delivery.timeout.ms, or more retries), and repeat the failure.',
 };
 const comparisonDoubts: readonly FindingKind[] = ['withoutResult', 'awaitedResult', 'surplus'];
 
@@ -118,15 +119,18 @@ function describeMissing(drill: ServiceDrill, service: DrilledService, cause: Mi
 export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt | null {
   if (judgeService(drill, service) !== 'undecided') return null;
   const missing = findMissingEvidence(drill, service);
-  const [finding] = listFindings(drill, service, listEncounters(drill, service));
+  const findings = listFindings(drill, service, listEncounters(drill, service));
+  const [finding] = findings;
+  // Leaving the service unchecked would not remove a doubt about its sends, so that one has the deciding step.
+  const deciding = findings.find(({ kind, weight }) => weight === 'doubt' && !comparisonDoubts.includes(kind));
   // The figures of a row that may be several programs, or of an unfinished drill, are no basis for advice.
   const isMissingFirst = missing === 'ended' || missing === 'unfinished' || missing === 'sharedId';
   if (finding?.weight === 'doubt' && !isMissingFirst)
     return {
       cause: finding.kind,
       predicate: wordFinding(service, finding).predicate,
-      step: findingSteps[finding.kind] ?? describeLossStep(service),
-      canBeLeftUnchecked: comparisonDoubts.includes(finding.kind),
+      step: findingSteps[(deciding ?? finding).kind] ?? describeLossStep(service),
+      canBeLeftUnchecked: deciding === undefined,
       finding,
     };
   const cause = missing ?? 'unfinished';

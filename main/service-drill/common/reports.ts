@@ -120,7 +120,7 @@ function renderJunit(drill: ServiceDrill): string {
 const style = `
 .scroll{overflow-x:auto}table{border-collapse:separate;border-spacing:6px;width:100%;margin-top:16px}
 th,td{text-align:left;vertical-align:top;padding:8px 10px}td{background:var(--panel);border-radius:6px}
-small{display:block;font-weight:400;color:var(--soft)}dt{font-weight:600;margin-top:12px}dd{margin:0}
+small{display:block;font-weight:400;color:var(--soft)}dt{font-weight:600;margin-top:12px}dd{margin:0}dd pre{margin:4px 0}
 td.lost{background:var(--bad-soft)}.lost{color:var(--bad)}.degraded{color:var(--warn)}td.unchecked{background:none;outline:1px dashed var(--soft);outline-offset:-1px}td.verdict{background:none;font-weight:600}
 .failed{color:var(--bad)}.improved,.passed{color:var(--ok)}.undecided{font-weight:600}.muted,.unchecked{color:var(--soft)}`;
 
@@ -140,8 +140,9 @@ function renderHtml(compared: ComparedDrill): string {
     return `<tr><th>${twoLines(row.service.name, row.detail)}</th>${verdict}${cells.join('')}</tr>`;
   });
   const changes = listChanges(drill).map((each) => {
-    const advice = each.settings.length > 0 ? `Set ${each.settings.join('  ')}` : formatAdvice(each);
-    return `<dt class="${each.tone}">${escapeMarkup(nameServices(each))}</dt><dd>${twoLines(each.observation, advice)}</dd>`;
+    const code = each.settings.length === 0 ? '' : `<pre>${escapeMarkup(each.settings.join('\n'))}</pre>`;
+    const text = twoLines(each.observation, formatAdvice(each));
+    return `<dt class="${each.tone}">${escapeMarkup(nameServices(each))}</dt><dd>${text}${code}</dd>`;
   });
   const facts = `${formatReportTime(drill.startedWallMs)}, ${formatDuration(drill.elapsedMs)}, on ${formatBrokerEngine(drill.engine)}. ${describeProfile(drill)}`;
   return renderReportPage({

@@ -30,7 +30,9 @@ const verdictLabels: Readonly<Record<ServiceVerdict, string>> = {
   passed: 'Passed',
   notTested: 'Not tested',
 };
-const verdictOrder = Object.keys(verdictLabels);
+const partialLabel = 'Partly tested';
+const { failed, undecided, passed, notTested } = verdictLabels;
+const labelOrder: readonly (string | null)[] = [failed, undecided, partialLabel, passed, notTested];
 
 export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable {
   const columns = drill.kinds.map((kind) => {
@@ -39,23 +41,24 @@ export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable 
     );
     return { kind, title: kindWords[kind].title, detail: brokerIds.length === 0 ? '' : nameBrokers(brokerIds) };
   });
+  const since = drill.repetition ? 'since the repeated drill' : 'since the last whole drill';
   const rows = sortServices(drill).map((service): DrillRow => {
     const before = previous?.services.find(({ name }) => name === service.name);
     const earlier = previous && before ? { drill: previous, service: before } : null;
     const cells = drill.kinds.map((kind) => buildCell({ drill, service }, kind, earlier));
-    const detail = (before && describeChange(service, before)) ?? describeTopics(service);
+    const detail = (before && describeChange(service, before, since)) ?? describeTopics(service);
     const verdict = judgeService(drill, service);
     return { service, detail, verdict, label: labelVerdict(drill, service, verdict), cells };
   });
   // The rows of a running drill keep their places.
   if (drill.phase === 'over')
-    rows.sort((one, other) => verdictOrder.indexOf(one.verdict) - verdictOrder.indexOf(other.verdict));
+    rows.sort((one, other) => labelOrder.indexOf(one.label) - labelOrder.indexOf(other.label));
   return { columns, rows };
 }
 
 function labelVerdict(drill: ServiceDrill, service: DrilledService, verdict: ServiceVerdict): string | null {
   if (drill.phase !== 'over' && verdict !== 'failed') return null;
-  return findDoubt(drill, service)?.cause === 'partial' ? 'Partly tested' : verdictLabels[verdict];
+  return findDoubt(drill, service)?.cause === 'partial' ? partialLabel : verdictLabels[verdict];
 }
 
 /** The order follows the flow of the records: sources first, then processors, then readers, and idle services last. */
@@ -74,18 +77,18 @@ function describeTopics({ readTopics, writtenTopics }: DrilledService): string {
   return readTopics.length === 0 ? `writes ${name(writtenTopics)}` : `${name(readTopics)} → ${name(writtenTopics)}`;
 }
 
-function describeChange(service: DrilledService, before: DrilledService): string | undefined {
+function describeChange(service: DrilledService, before: DrilledService, since: string): string | undefined {
   const formatAcks = (acks: number): string => (acks === -1 ? 'all' : String(acks));
   for (const { topic, acks, isIdempotent } of service.producers) {
     const earlier = before.producers.filter((each) => each.topic === topic);
     const [first] = earlier;
     if (first === undefined) continue;
     if (earlier.every((each) => each.acks !== acks))
-      return `acks ${formatAcks(first.acks)} → ${formatAcks(acks)} since the last drill`;
+      return `acks ${formatAcks(first.acks)} → ${formatAcks(acks)} ${since}`;
     if (earlier.every((each) => each.isIdempotent !== isIdempotent))
-      return `idempotence ${isIdempotent ? 'on' : 'off'} since the last drill`;
+      return `idempotence ${isIdempotent ? 'on' : 'off'} ${since}`;
   }
   const hasProcesses = service.processIds.length > 0 && before.processIds.length > 0;
   const isRestarted = hasProcesses && service.processIds.every((id) => !before.processIds.includes(id));
-  return isRestarted ? 'restarted since the last drill' : undefined;
+  return isRestarted ? `restarted ${since}` : undefined;
 }

@@ -237,6 +237,17 @@ test('a repetition has the failures of the red and undecided cells, and leaves o
   expect(planRepetition(buildDrill([{ name: 'notifier', ...sink }]))).toBeNull();
 });
 
+test('a repetition leads with a service that shows signs of harm, whose step addresses its sends', () => {
+  const billing = { name: 'billing', ...relay({ count: 21 }, byCount), ...inCut({ mayHaveExpired: true }) };
+  const drill = buildDrill([{ name: 'orders' }, billing], { repetition: { drillId: 'services.1', failures: [] } });
+  expect(describeDrill(drill).title).toBe('billing is undecided after the 4 repeated failures.');
+  expect(buildDrillTable({ drill, previous: null }).rows.map(({ label }) => label)).toEqual([
+    'Undecided',
+    'Partly tested',
+  ]);
+  expect(listChanges(drill)).toMatchObject([{ advice: expect.stringContaining('keep trying'), unchecking: null }]);
+});
+
 test('the changes begin with certain harm, share a cause, and leave out an ordinary pause', () => {
   const drill = buildDrill([
     { name: 'shipping', ...inCut({ waitedMs: exactly(12_000), waitAdvice: 'Set something.' }) },

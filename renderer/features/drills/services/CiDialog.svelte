@@ -1,7 +1,9 @@
 <!-- Shows the command that runs a drill of the same services in CI. -->
 <script lang="ts">
   import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
+  import { formatList } from '../../../../main/core/text/format.ts';
   import { formatCiCommand } from '../../../../main/service-drill/common/reports.ts';
+  import { isTested } from '../../../../main/service-drill/common/verdict.ts';
   import { getPage } from '../../../state/context.ts';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
@@ -12,6 +14,7 @@
   const project = $derived(workspaces.find(router.route.workspace)?.project);
   const file = $derived(project?.fileName ?? null);
   const command = $derived(formatCiCommand(drill, file));
+  const untested = $derived(drill.services.filter((each) => !isTested(each)).map(({ name }) => name));
 </script>
 
 <Dialog bind:open title="Run it in CI" width={640}>
@@ -26,6 +29,9 @@
       {#if file === null}
         <li>If your services need existing topics, add <code>--file highwater.yaml</code> with a project file.</li>
       {:else}<li>Run it in the folder of <code>{file}</code>.</li>{/if}
+      {#if untested.length > 0}
+        <li>It leaves out {formatList(untested)}, which this drill did not test.</li>
+      {/if}
       <li>It exits with 0 if the services pass, with 1 if one fails, and with 3 if the drill is undecided.</li>
     </ul>
     {#snippet before()}<CopyButton text={command} label="Copy the command" look="primary" />{/snippet}
