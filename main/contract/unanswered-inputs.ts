@@ -10,7 +10,7 @@ export type UnansweredInputs = {
   readonly awaited: number;
   /**
    * The first inputs without a result. It can be longer than `count`, because a lost result does not name its input. A
-   * comparison by count cannot tell which inputs they are.
+   * comparison by count cannot identify them.
    */
   readonly places: readonly InputPlace[];
   /** Set if a comparison by count found more results than inputs. A further result can then hide a missing one. */

@@ -48,7 +48,7 @@ export function listProducersOf({ name }: WatchedService, observed: readonly Obs
   return (running.length > 0 ? running : own).map(toDrilledProducer);
 }
 
-/** A group identifies its readers, but writers without a process are told apart only by their client ids. */
+/** A group identifies its readers, but writers without a process are distinguished only by their client ids. */
 const hasSharedWriter = ({ writtenTopics, name }: WatchedService): boolean =>
   writtenTopics.size > 0 && isDefaultClientId(name);
 

@@ -61,7 +61,7 @@ export class ServiceComparisons {
     await Promise.all(
       services.filter(isReader).map(async (service) => {
         const comparison = await this.#comparer.compare(this.#toCompared(service, failures), { isLast, signal });
-        // An interrupted reading says nothing about the service.
+        // An interrupted reading is no evidence about the service.
         if (!signal.aborted) this.#latest.set(service, comparison);
       }),
     );

@@ -20,7 +20,7 @@ function selectForDrill(services: readonly DeclaredService[], names: readonly st
     .map(({ name }) => name);
 }
 
-/** Adds to a plan what the drill would start, because its confirmation must say so. */
+/** Adds to a plan what the drill would start, because its confirmation must list that. */
 export function planWithServices(manager: ServiceManager, plan: ServiceDrillPlan): ServiceDrillPlan {
   const needed = selectForDrill(manager.list(), plan.drill.criteria.names);
   const accepted = needed.filter((name) => manager.isAccepted(name));

@@ -115,7 +115,7 @@ export function wordFinding(
   }
 }
 
-/** Returns the failure that contributed most to a finding. Of equal ones, it returns the first. */
+/** Returns the failure that contributed most to a finding. The earliest wins a tie. */
 export function findWorstEncounter({ kind, encounters }: Omit<Finding, 'weight'>): Encounter | undefined {
   const measure = (each: Encounter): number => {
     if (kind === 'wait')

@@ -132,7 +132,7 @@ function describeFailed(drill: ServiceDrill): DrillHeadline {
   };
 }
 
-/** Only a service whose work was checked is said to have survived. */
+/** The word "survived" is reserved for services whose work was checked. */
 function describePassed(drill: ServiceDrill): DrillHeadline {
   const passed = selectByVerdict(drill, 'passed');
   const failures = plural(drill.failures.filter(({ state }) => state === 'finished').length, 'broker failure');

@@ -127,7 +127,7 @@ test('a drill passes only if a service passed, none is undecided, every named on
   }
 });
 
-test('a pass says what was left unchecked or only counted, and the command for CI keeps the acceptance', () => {
+test('a pass states what was left unchecked or only counted, and the command for CI keeps the acceptance', () => {
   const services = [
     { name: 'shop', ...sink },
     { name: 'billing', ...relay({}, byCount) },
