@@ -29,7 +29,7 @@ function load(drill: string): DrillRunRecord {
 }
 
 /** Feeds a run to the engine's tracker and the page's model. Without its steps, the failures look as if they had been made by hand. */
-function watch(run: DrillRunRecord, { untilMs = Infinity, keepsSteps = false } = {}) {
+function watch(run: DrillRunRecord, { untilMs = Infinity, keepsSteps = false, costMs = 0 } = {}) {
   const tracker = new FailureResultTracker(run.snapshot);
   let model = buildClusterModel({ ...run.snapshot, events: [] });
   let waiting = run.events.filter(({ entry }) => keepsSteps || entry.kind !== 'drill.step');
@@ -39,6 +39,7 @@ function watch(run: DrillRunRecord, { untilMs = Infinity, keepsSteps = false } =
     const events = waiting.filter(({ monotonicMs }) => monotonicMs <= nowMs);
     waiting = waiting.filter(({ monotonicMs }) => monotonicMs > nowMs);
     model = applyDelta(model, tracker.track({ ...delta, events }));
+    tracker.noteCost(nowMs, nowMs + costMs);
     models.push(model);
   }
   const result = findFailureResult(model);
@@ -62,7 +63,7 @@ function watch(run: DrillRunRecord, { untilMs = Infinity, keepsSteps = false } =
   const snapshot = { ...before, ...before.facts, partitions: [...before.partitions.values()].flat() };
   // The drill copies the clients from the first frame of a recording, which is from just before the failure.
   const liveFailure = () => toLiveFailure({ ...failure, recording: recording && { ...recording, snapshot } });
-  return { model, result, failure, liveFailure };
+  return { model, models, result, failure, liveFailure };
 }
 
 test.each(drills)(
@@ -79,6 +80,12 @@ test.each([9, 43, 54, 57, 62, 69])('in random drill %i, the headline agrees with
   const { problems, unhealthyFrames, counts } = checkHeadlines(load(`random-${seed}`));
   expect(problems).toEqual([]);
   expect(Math.min(unhealthyFrames, counts)).toBeGreaterThan(0);
+});
+
+test('a result that is costly to build is rebuilt less often', () => {
+  const countVersions = (costMs: number) =>
+    new Set(watch(load('leader-crash'), { costMs }).models.map(({ facts }) => facts.results)).size;
+  expect(countVersions(2000)).toBeLessThan(countVersions(0) / 2);
 });
 
 test('without the brokers’ receipts, the result makes no claim that nothing was lost', () => {

@@ -280,7 +280,9 @@ export class ClusterViewPublisher {
     if (delta === null) return;
     for (const record of this.#recorders) record(delta);
     if (!this.tracksResults) return;
+    const startMs = this.#clock.monotonicMs();
     const tracked = this.#results.track(this.#incidentFilter.filterDelta(delta));
+    this.#results.noteCost(startMs, this.#clock.monotonicMs());
     // While the cluster stops, its brokers' shutdowns would be added to a result that is not final yet.
     const isRunning = !this.#isClosed && !['stopping', 'stopped'].includes(this.#supervisor.view.facts.state);
     if (tracked.cluster?.results !== undefined && isRunning) {

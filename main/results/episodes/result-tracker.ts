@@ -30,6 +30,11 @@ const drillStepsMax = 500;
 const observationsPerMs = 10;
 /** A slow link gives every write a gap. A result with many gaps is rebuilt less often, so that reports are still read. */
 const rebuildDelay = { perGapMs: 1, maxMs: 3000 };
+/**
+ * With many busy clients, one rebuild takes seconds. The next one waits several times as long, because reports would
+ * otherwise queue up until the view is too old to judge a service by.
+ */
+const costlyUpdate = { minMs: 200, restFactor: 5, restMsMax: 10_000 };
 const failureKinds = /^(fault\.added|process\.(killed|powerLost|wiped|exited|paused|stopping)|log\.directoryFailed)/;
 /** These events start the tracking even without a failure, because records can be lost with them. */
 const lossKinds = /^(broker\.fenced|partition\.leaderElected|replica\.(truncated|discarded))/;
@@ -64,6 +69,7 @@ export class FailureResultTracker {
   #isOutdated = false;
   #analyzedMs = -Infinity;
   #rebuildDueMs = -Infinity;
+  #restUntilMs = -Infinity;
   #finishedUntilMs = -Infinity;
   /** The time of the latest event or sample that showed a problem or a change of the cluster. */
   #unsettledMs = -Infinity;
@@ -152,6 +158,12 @@ export class FailureResultTracker {
     return { ...delta, cluster: { ...delta.cluster, results: this.results } };
   }
 
+  /** Takes the times around a call of `track`, which the caller measures because no clock is read here. */
+  noteCost(startMs: number, endMs: number): void {
+    const { minMs, restFactor, restMsMax } = costlyUpdate;
+    if (endMs - startMs >= minMs) this.#restUntilMs = endMs + Math.min(restMsMax, restFactor * (endMs - startMs));
+  }
+
   /** Whether an event is part of the shutdown of an emptied broker, which ends its removal and is no failure. */
   #isRetirement({ entry }: JournalEvent, { facts: { fleet }, partitions }: ClusterState): boolean {
     if (entry.kind === 'process.started') this.#retiredIds.delete(entry.brokerId);
@@ -199,7 +211,8 @@ export class FailureResultTracker {
       this.#episodes = this.#episodes.map((each) => (each.endMs === null ? close(each, this.#unsettledMs) : each));
     }
     if (!this.#isOutdated) this.#finishWhile((episode) => this.#isSettled(episode));
-    if (isUrgent || nowMs >= this.#rebuildDueMs || this.#episodes.length === 0) this.#rebuildUnfinished();
+    const isDue = nowMs >= Math.max(this.#rebuildDueMs, this.#restUntilMs);
+    if (isUrgent || isDue || this.#episodes.length === 0) this.#rebuildUnfinished();
     const isQuiet = nowMs > (this.#journal.baselines.at(-1)?.failureMs ?? -Infinity) + aftermathMs;
     if (this.#episodes.length === 0 && !this.#isOutdated && isQuiet) this.#startAt(undefined);
   }
