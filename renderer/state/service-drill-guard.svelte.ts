@@ -14,12 +14,19 @@ const declined = { code: declinedCode, message: 'Nothing was changed, and the dr
 export class ServiceDrillGuard {
   /** Null unless a drill is running. */
   drillId = $state<string | null>(null);
+  /** The wall-clock times of the latest drill, once it is over. */
+  #finished = $state<{ readonly fromMs: number; readonly toMs: number } | null>(null);
   readonly #confirm: (prompt: DataLossPrompt) => Promise<boolean>;
   /** The requests of one action, such as the loss of a rack, share a question. */
   #answer: Promise<boolean> | null = null;
 
   constructor(confirm: (prompt: DataLossPrompt) => Promise<boolean>) {
     this.#confirm = confirm;
+  }
+
+  /** Whether a failure that began at this time was part of the latest drill, which is over. */
+  wasInFinishedDrill(startWallMs: number): boolean {
+    return this.#finished !== null && startWallMs >= this.#finished.fromMs && startWallMs <= this.#finished.toMs;
   }
 
   guard(link: EngineLink): EngineLink {
@@ -46,6 +53,8 @@ export class ServiceDrillGuard {
     const show = (drill: ServiceDrill | undefined): void => {
       isListOutdated = true;
       this.drillId = drill === undefined || drill.phase === 'over' ? null : drill.drillId;
+      this.#finished =
+        drill?.phase === 'over' ? { fromMs: drill.startedWallMs, toMs: drill.startedWallMs + drill.elapsedMs } : null;
     };
     const unsubscribe = bridge.subscribe('serviceDrill.progress', ({ drill }) => show(drill));
     // If this request fails, a running drill appears with its next progress.

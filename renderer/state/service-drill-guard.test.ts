@@ -3,7 +3,9 @@ import type { EngineLink } from '../engine/engine-link.ts';
 import { ServiceDrillGuard } from './service-drill-guard.svelte.ts';
 
 async function follow(phase: string, isConfirmed: boolean) {
-  const request = vi.fn(async (_endpoint: string) => [{ drillId: 'services.1', phase }]);
+  const request = vi.fn(async (_endpoint: string) => [
+    { drillId: 'services.1', phase, startedWallMs: 1000, elapsedMs: 500 },
+  ]);
   const link = { bridge: { request, subscribe: () => () => undefined } } as unknown as EngineLink;
   const confirm = vi.fn(async () => isConfirmed);
   const guard = new ServiceDrillGuard(confirm);
@@ -31,4 +33,10 @@ test('a finished drill causes no question', async () => {
   const { bridge, confirm, request } = await follow('over', false);
   await bridge.request('broker.kill', { brokerId: 1 });
   expect([confirm.mock.calls.length, request.mock.calls.length]).toEqual([0, 1]);
+});
+
+test('only a failure within a finished drill belongs to it', async () => {
+  const [{ guard: over }, { guard: running }] = [await follow('over', false), await follow('failing', false)];
+  expect([900, 1200, 1600].map((wallMs) => over.wasInFinishedDrill(wallMs))).toEqual([false, true, false]);
+  expect(running.wasInFinishedDrill(1200)).toBe(false);
 });

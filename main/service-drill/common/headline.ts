@@ -208,9 +208,11 @@ export function describePlan(plan: ServiceDrillPlan): { readonly summary: string
   const names = formatList(services.map(({ name }) => name));
   const makesTraffic = drill.criteria.traffic?.some((name) => !unaccepted.includes(name)) ?? false;
   const idle = makesTraffic ? [] : services.filter(({ hadTraffic }) => !hadTraffic);
+  const mayGrow = drill.repetition === undefined && (accepted.length > 0 || services.some((each) => !each.hadTraffic));
   const summary = joinSentences([
     `The drill takes ${services.length === 0 ? 'your services' : names} through ${kinds}.`,
-    drill.upcoming.length > 0 && `That takes ${describeTimeLeft(drill)}.`,
+    drill.upcoming.length > 0 &&
+      `That takes ${describeTimeLeft(drill)}${mayGrow ? ', or more once all services have traffic' : ''}.`,
     accepted.length > 0 &&
       `It starts ${formatList(accepted)}, and stops ${chooseVerb(accepted, 'it', 'them')} afterwards.`,
     unaccepted.length > 0 &&

@@ -40,7 +40,7 @@ export type ClusterNews = {
 
 /** Call it while a component initializes. */
 export function followClusterNews(): ClusterNews {
-  const { cluster, clusterPreferences, drills, services } = getPage();
+  const { cluster, clusterPreferences, drills, serviceDrill, services } = getPage();
   const model = getModel();
   const ageMs = $derived(findDisplayedAgeMs(model.current, isSteady(model.current) ? 0 : cluster.extrapolatedMs));
   const dismissedKeys = $derived(clusterPreferences.get('dismissedTroubles', v.array(v.string()), []));
@@ -65,6 +65,9 @@ export function followClusterNews(): ClusterNews {
     const latestConsumer = findConsumerFailure(events, facts);
     const consumer = (latestConsumer?.atMs ?? 0) >= (latest?.episode.startMs ?? 0) ? latestConsumer : null;
     const brokers = isAfterEpisode(consumer, latest?.episode.endMs ?? null) ? null : latest;
+    // The last failure of a drill may have been harmless, and its headline must not be taken for the drill's verdict.
+    if (brokers?.isFinal === true && !brokers.hasLoss && serviceDrill.wasInFinishedDrill(brokers.startWallMs))
+      return null;
     if (brokers === null && consumer !== null && isFollowedByReset(consumer, events)) return null;
     // The exit of a service that Highwater runs is known exactly, so the group's view of it adds nothing.
     const owner = facts.declaredServices?.find(({ groupIds }) => groupIds.includes(consumer?.groupId ?? ''));
