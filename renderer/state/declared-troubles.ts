@@ -68,7 +68,8 @@ export function listTroubles(model: ClusterModel, declared: readonly DeclaredSer
     const predicate = isWaiting ? 'has not been started again' : describeFailure(service, model.facts.wallMs);
     if (predicate === null) return [];
     const group = findMainGroup(name, model);
-    const lag = group?.totalLag ?? 0;
+    // The instances that still run may be reading everything, and merely commit later.
+    const lag = hasLostInstance(service) ? 0 : (group?.totalLag ?? 0);
     const amount = `${group?.uncommittedPartitions ? 'at least ' : ''}${plural(lag, 'record waits', 'records wait')}`;
     const trouble: ServiceTrouble = {
       name,

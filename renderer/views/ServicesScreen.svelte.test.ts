@@ -119,7 +119,9 @@ test('a crash is searched for its record before the group is judged to be stuck'
 });
 
 test('a service that has lost one of its instances is marked, and is in the headline and among the affected', async () => {
-  renderDeclared({ ...running, instances: 2, crashes: 2, lastExit, problem: 'Port 8080 is taken.' });
+  const group = { groupId: 'billing', protocolType: 'consumer', state: 'Stable', generation: 1, coordinator: 1 };
+  const service = { ...running, instances: 2, crashes: 2, lastExit, problem: 'Port 8080 is taken.' };
+  renderDeclared(service, { groupIds: ['billing'] }, {}, [{ ...group, members: [], partitions: [], totalLag: 18 }]);
   await screen.findByText('Traceback');
   await findCard(/^payments Runs 1 of 2 instances/);
   expect(screen.getByRole('region', { name: 'Headline' }).textContent).toMatch(

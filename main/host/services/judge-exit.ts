@@ -73,5 +73,5 @@ function findPortProblem(lines: readonly string[]): string | null {
   if (line === undefined) return null;
   const port = /(?:port |in use \S*:|listen tcp\S* \S*:)(\d{1,5})\b/i.exec(line)?.[1];
   const subject = port === undefined ? 'a port that it needs' : `port ${port}`;
-  return `It reports that ${subject} is taken. Stop the program that uses it, or give this service {port}.`;
+  return `It reports that ${subject} is taken. Stop the program that uses it, or pass {port} to this service in the project file, so that each instance gets a free one.`;
 }

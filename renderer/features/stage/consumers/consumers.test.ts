@@ -207,3 +207,11 @@ test('a member is not called hung while an open transaction explains why it does
   expect(label({ ...group, diagnosis: { cause: 'transaction', sentence: '' } })).toBe('not committing');
   expect(label({ ...group, judgment: { ...judgment, isHeldBack: true } })).toBe('held back');
 });
+
+test('the last owner of a partition shows the latest exit of its service', () => {
+  const lastOwner = { memberId: 'm', clientId: 'rdkafka', service: 'billing', disconnectedMs: 1000, exitedMs: 1000 };
+  const work = { program: null, processIds: [], clients: [], groupIds: [], writtenTopics: [], readTopics: [] };
+  const facts = { monotonicMs: 50_000, services: [{ name: 'billing', exitedMs: 34_000, ...work }] };
+  const { members } = drawObservedGroup(groupOf({ lastOwner }), 'orders', { partitions: new Map(), facts });
+  expect(members[0]?.status?.text).toBe('exited 16 s ago');
+});

@@ -2,6 +2,7 @@
 // connected cluster does not report fetches either.
 
 import { getDisplayedLogEnd, getGroupPosition } from '../../../../main/contract/lag-views.ts';
+import { nameWriter, type MemberService } from '../../../../main/contract/service-views.ts';
 import type { GroupPartitionView, GroupView } from '../../../../main/contract/views.ts';
 import { nameService } from '../../../../main/results/history/service-trouble.ts';
 import { buildMemberDisplayNames } from '../../../../main/core/clients/member-name.ts';
@@ -68,7 +69,7 @@ export function drawObservedGroup(group: GroupView, topic: string, cluster: Clus
       const gone = partitions.find(({ lastOwner }) => lastOwner?.memberId === id)?.lastOwner;
       const disconnectedMs = consumers.get(id)?.disconnectedMs ?? gone?.disconnectedMs;
       const name = names.get(id) ?? id;
-      const exitedMs = consumers.get(id)?.exitedMs;
+      const exitedMs = findLatestExitMs(consumers.get(id), cluster);
       const goneMs = exitedMs ?? disconnectedMs;
       if (goneMs === undefined) return { name, isAbsent: false, status: describeMember(group, id, owned) };
       const seconds = Math.max(1, Math.round((cluster.facts.monotonicMs - goneMs) / 1000));
@@ -88,6 +89,16 @@ export function drawObservedGroup(group: GroupView, topic: string, cluster: Clus
     members,
     extent: meanRate * extentSeconds,
   };
+}
+
+/** A crashing service can exit again without being seen as a partition's owner, and its card must not show an earlier exit. */
+function findLatestExitMs(
+  consumer: (MemberService & { readonly clientId: string }) | undefined,
+  { facts }: Cluster,
+): number | undefined {
+  if (consumer?.exitedMs === undefined) return undefined;
+  const service = facts.services?.find(({ name }) => name === nameWriter(consumer));
+  return Math.max(consumer.exitedMs, service?.exitedMs ?? -Infinity);
 }
 
 /** A consumer that assigns its own partitions is no member, so a partition without a member may still be read. */
