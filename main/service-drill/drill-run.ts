@@ -238,6 +238,11 @@ export class ServiceDrillRun {
       if (this.#nowMs > trial.recoveredMs + aftermathMs) this.#awaited = missing.map(({ service }) => service);
       return trial.backSinceMs < Infinity && (trial.isFinal || (expectsOpenResult && trial.isCounted));
     });
+    // An outdated view cannot show that a service is still missing.
+    await this.#watchUnlessInterrupted(recoveryMsMax, () => {
+      missing = trial.listMissing();
+      return missing.length === 0 || trial.hasGap || !this.#environment.isViewBehind();
+    });
     this.#awaited = [];
     if (this.#isInterrupted || trial.hasGap) return;
     for (const absence of missing.filter(({ isCertain }) => isCertain)) {

@@ -1,30 +1,30 @@
 // Notices gaps in a drill's own observations. During one, a working service looks silent. No clock is read.
 
 import type { ClusterView } from '../contract/views.ts';
-import { suspensionMsMin } from '../runtime/awake-clock.ts';
 
-/** A broker's first report after a restart or a freeze can be this late on a machine that is merely busy. */
-const behindMsMax = 3000;
+/**
+ * Reports that are merely late still arrive in full, and a large cluster delays them by seconds in every failure. This
+ * limit stays far below the minute for which a service must be missing before it is blamed.
+ */
+const delayMsMax = 20_000;
 
 export class GapDetector {
   readonly #startMs: number;
-  #observedMs: number;
-  #behindSinceMs: number | null = null;
+  /** The time of the latest poll whose view was current. */
+  #currentMs: number;
   hasGap = false;
 
   constructor(nowMs: number) {
     this.#startMs = nowMs;
-    this.#observedMs = nowMs;
+    this.#currentMs = nowMs;
   }
 
   /** Call this for each poll. */
-  observe({ events }: ClusterView, isViewBehind: boolean, nowMs: number): void {
-    this.#behindSinceMs = isViewBehind ? (this.#behindSinceMs ?? nowMs) : null;
+  observe({ events }: Pick<ClusterView, 'events'>, isViewBehind: boolean, nowMs: number): void {
     this.hasGap ||=
-      nowMs - this.#observedMs >= suspensionMsMin ||
-      nowMs - (this.#behindSinceMs ?? nowMs) >= behindMsMax ||
-      // On some systems, the monotonic clock stops while the computer sleeps.
+      nowMs - this.#currentMs >= delayMsMax ||
+      // Sessions expire while the computer sleeps, however briefly, and on some systems the monotonic clock stops.
       events.some(({ entry, monotonicMs }) => entry.kind === 'cluster.suspended' && monotonicMs > this.#startMs);
-    this.#observedMs = nowMs;
+    if (!isViewBehind) this.#currentMs = nowMs;
   }
 }
