@@ -22,12 +22,17 @@
 <div class="panel-surface frame">
   <table aria-label="Services and failures" style:min-width="{230 + columns.length * 120}px">
     <thead>
+      <!-- A running drill needs the room for its stage. -->
+      {#if compared.drill.phase === 'over'}
+        <tr>
+          <td class="corner"></td>
+          <td class="verdicts"></td>
+          <th class="group" scope="colgroup" colspan={columns.length}>A broker fails</th>
+        </tr>
+      {/if}
       <tr>
-        <td class="corner" rowspan="2"></td>
-        <td class="verdicts" rowspan="2"></td>
-        <th class="group" scope="colgroup" colspan={columns.length}>A broker fails</th>
-      </tr>
-      <tr>
+        <td class="corner"></td>
+        <td class="verdicts"></td>
         {#each columns as { kind, title, detail } (kind)}<th scope="col">{title} <small>{detail}</small></th>{/each}
       </tr>
     </thead>
