@@ -82,6 +82,8 @@ export type RecordOutcome = {
   readonly expected: number;
   /** The time from writing the input record to its first output, or null if there is no output. */
   readonly handledMs: number | null;
+  /** Present if the program tried to write the record to a dead-letter topic, and a broker refused that write. */
+  readonly refusal?: { readonly topic: string; readonly error: string };
 };
 
 /** The history of one lost record. Times are counted from the moment at which the record was sent. */
@@ -123,7 +125,7 @@ export type ProbeFaultResult = {
   readonly warnings?: readonly ProbeWarning[];
   /** Like `warnings`, but for behavior that is harmless unless the program's environment changes. */
   readonly notes?: readonly ProbeWarning[];
-  /** True if the guarantee did not hold at a moment whose findings are only warnings. The outcome is still `sound`. */
+  /** True if the guarantee did not hold at an advisory moment, but no loss was repeated. The outcome is still `sound`. */
   readonly isGuaranteeMissed?: boolean;
   /** The number of times that fault injection was attempted. */
   readonly attempts: number;

@@ -2,7 +2,7 @@
 // is specific to the program's Kafka client library.
 
 import { citeChoice, librarySettings, nameSetting, type LibrarySettings } from '../cluster/common/client-settings.ts';
-import type { ProbeFinding } from '../contract/probe-views.ts';
+import type { ProbeFinding, RecordOutcome } from '../contract/probe-views.ts';
 import { capitalize } from '../core/text/format.ts';
 import { acksAllEffect, describeFix, fixProducer } from '../producers/fixes/fix-producer.ts';
 import { assumeRelease, clientLibraries, type ClientLibrary } from '../producers/common/library-table.ts';
@@ -19,6 +19,7 @@ export type ProgramFailureCause =
   | 'no-failover'
   | 'weak-acks'
   | 'drops-batch'
+  | 'refused-dead-letter'
   | 'saves-position-first'
   | 'confirms-first'
   | 'verify-failed'
@@ -54,6 +55,7 @@ type Context = {
   readonly when: string | null;
   readonly traits: TestedProgramTraits;
   readonly lastWords: string | null;
+  readonly refusal?: RecordOutcome['refusal'];
 };
 
 /**
@@ -259,8 +261,14 @@ const texts: Readonly<Record<ProgramFailureCause, (context: Context) => Omit<Pro
   }),
   'drops-batch': () => ({
     title: 'A malformed record makes it skip others',
-    why: 'After a record that it could not parse, it committed past valid records without processing them.',
+    why: 'After a record that it could not parse or that had no key or value, it committed past valid records without processing them.',
     advice: 'Handle errors for each record separately, and skip or dead-letter only the record that failed.',
+  }),
+  'refused-dead-letter': ({ refusal }) => ({
+    title: 'It commits a record whose dead letter was refused',
+    why: `A broker refused its write${refusal === undefined ? '' : ` to ${refusal.topic} with ${refusal.error}`}. The program committed past the record anyway, so the record is in no other topic.`,
+    advice:
+      'Check the result of the write to the dead-letter topic, and don’t commit after an error. Make sure that this topic accepts every input record together with the headers that the program adds.',
   }),
   'saves-position-first': ({ when, traits }) => ({
     title: 'It saves its position before its writes are acknowledged',

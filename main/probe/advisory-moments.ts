@@ -1,5 +1,6 @@
-// Lists the advisory moments, whose findings are only warnings. They run after all others, because a record that blocks
-// the program or changes its totals stays in the log, and would otherwise be blamed on a later moment.
+// Lists the advisory moments, whose findings are only warnings unless a loss is repeated. They run after all others,
+// because a record that blocks the program or changes its totals stays in the log, and would otherwise be blamed on a
+// later moment.
 
 import { isLogMomentKind } from '../contract/moment-kinds.ts';
 import type { DeliveryGuarantee, ProbeFaultResult, ProbeMoment, ProbeWarning } from '../contract/probe-views.ts';
@@ -22,6 +23,10 @@ type AdvisoryContext = {
 
 /** Errors that only a member's second JoinGroup can get, so a rebalance must come first. */
 const rejoinErrors = ['UNKNOWN_MEMBER_ID', 'REBALANCE_IN_PROGRESS'];
+
+/** The number of attempts that must lose a record for an advisory moment to break the guarantee. */
+const confirmingLosses = 2;
+const attemptsMax = 3;
 
 /** Quick moments come first. A `verify` command cannot judge anything that follows a null value. */
 export function listAdvisoryMoments(input: AdvisorySelectionInput): readonly ProbeMoment[] {
@@ -57,12 +62,26 @@ export function listAdvisoryMoments(input: AdvisorySelectionInput): readonly Pro
   ];
 }
 
-/** Turns everything that would break the guarantee at another moment into a warning. */
+function countLosses(attempts: readonly FaultTrialResult[], promise: DeliveryGuarantee): number {
+  return promise === 'at-most-once' ? 0 : attempts.filter(({ count }) => count().lost.length > 0).length;
+}
+
+/** An advisory moment is repeated only to confirm a loss. */
+export function needsAdvisoryAttempt(attempts: readonly FaultTrialResult[], promise: DeliveryGuarantee): boolean {
+  const last = attempts.at(-1);
+  if (last === undefined) return true;
+  const losses = countLosses(attempts, promise);
+  return last.isHealthy && attempts.length < attemptsMax && losses > 0 && losses < confirmingLosses;
+}
+
+/** Turns everything that would break the guarantee at another moment into a warning, except for a repeated loss. */
 export function toAdvisoryResult(
   result: ProbeFaultResult,
-  attempt: FaultTrialResult,
+  attempts: readonly FaultTrialResult[],
   { promise, isStallKnown, usesTransactions }: AdvisoryContext,
 ): ProbeFaultResult {
+  const attempt = attempts.find(({ isHealthy }) => !isHealthy) ?? attempts[0];
+  if (attempt === undefined || countLosses(attempts, promise) >= confirmingLosses) return result;
   const { moment, lost, twice, verifyFailure, ended } = result;
   const { disturbance } = moment;
   const isLogMoment = isLogMomentKind(disturbance);

@@ -79,10 +79,11 @@ function causeOfLoss(
 ): ProgramFailureCause {
   const { commitsEarly, commits, producers, lastMs, resumption } = evidence;
   const { disturbance, api } = moment;
+  if (record.refusal !== undefined) return 'refused-dead-letter';
   if (hasTrait(disturbance, 'stopsBroker') && hasProducerWithoutAcksAll(producers)) return 'weak-acks';
   // With acks=0 the program cannot notice that a write has failed.
   if (api === 'Produce' && producers.some(({ acks }) => acks === 0)) return 'weak-acks';
-  if (disturbance === 'poison') return commitsEarly ? 'commits-first' : 'drops-batch';
+  if (['poison', 'null-key', 'null-value'].includes(disturbance)) return commitsEarly ? 'commits-first' : 'drops-batch';
   const { topic = '', partition, offset } = record;
   const commit = findFirstCommit(commits, { topic, partition, offset });
   if (!hasTrait(disturbance, 'endsProcess')) {
@@ -127,6 +128,7 @@ export function buildFindings(
     const { title, why, advice } = explainProgramFailure(cause, {
       when: faultText,
       traits,
+      refusal: first?.examples.find(({ refusal }) => refusal !== undefined)?.refusal,
       lastWords: (cause === 'verify-failed' ? first?.verifyFailure : first?.lastWords) ?? null,
     });
     return { cause, moments: indexes, title, why: why + explainWait(first), advice };

@@ -67,11 +67,13 @@ export function findLostRecordHistory(
   return history === undefined ? {} : { story: history };
 }
 
+export const mayBeLate = ({ refusal }: RecordOutcome): boolean => refusal === undefined;
+
 /** Measures from the last fault that left records without results to `checkedMs`, when they were last looked for. */
 export function measureMissingTime(
   attempts: readonly FaultTrialResult[],
   checkedMs: number,
 ): Pick<ProbeFaultResult, 'missingAfterMs'> {
-  const faultsMs = attempts.flatMap(({ count, lastMs }) => (count().lost.length > 0 && lastMs > 0 ? lastMs : []));
+  const faultsMs = attempts.flatMap(({ count, lastMs }) => (count().lost.some(mayBeLate) && lastMs > 0 ? lastMs : []));
   return faultsMs.length === 0 ? {} : { missingAfterMs: Math.round(checkedMs - Math.max(...faultsMs)) };
 }

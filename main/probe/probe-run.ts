@@ -23,7 +23,7 @@ import { runFaultTrial } from '../drills/program-under-test/faults/fault-trial.t
 import type { FaultTrialResult } from '../drills/program-under-test/trial-result.ts';
 import { describeInjectedFault, matchesMomentFilter } from '../results/words/probe-words.ts';
 import { clientsOf, describeTraits } from './program-traits.ts';
-import { listAdvisoryMoments, toAdvisoryResult } from './advisory-moments.ts';
+import { listAdvisoryMoments, needsAdvisoryAttempt, toAdvisoryResult } from './advisory-moments.ts';
 import { describeTimeNeeded, estimateMomentsMs, suggestLimitMs } from './time-budget.ts';
 import { OpenTransactionAborter } from './open-transactions.ts';
 import { combineFaultAttempts, needsAnotherAttempt, type FaultAttemptContext } from './fault-attempts.ts';
@@ -34,7 +34,7 @@ import { FaultSearch } from './fault-search.ts';
 import { findUnrepeatedApis, isMandatoryFault, isUrgentFault, listFaultsToInject } from './select-faults.ts';
 import { explainWarnings } from './warnings.ts';
 import { listAdvisoryErrors, listSurvivableErrors } from '../drills/program-under-test/faults/survivable-errors.ts';
-import { findLostRecordHistory, measureMissingTime } from './lost-record-history.ts';
+import { findLostRecordHistory, mayBeLate, measureMissingTime } from './lost-record-history.ts';
 import { explainWhyNoFaultInjected, explainInconclusiveProbe, unconfirmedStallNote } from './probe-coverage.ts';
 
 export type ProbeRunOptions = {
@@ -101,7 +101,7 @@ export class ProbeRun {
   /** All fault tests that apply to the program under test, before the `only` filter selects among them. */
   #possibleMoments: readonly ProbeMoment[] = [];
   #search = new FaultSearch({ planned: [], steadyApis: [], errorsOf: () => [], depth: 'plan' });
-  /** The selected moments whose findings are only warnings, and those of them that have no result yet. */
+  /** The selected advisory moments, and those of them that have no result yet. */
   #advisory: readonly ProbeMoment[] = [];
   #advisoryLeft: readonly ProbeMoment[] = [];
   /** Once true, only the malformed record and the advisory moments are tried. */
@@ -281,17 +281,14 @@ export class ProbeRun {
       this.#reportProgress(length, length + this.#left.length, describeInjectedFault(moment));
       const attempts = await this.#runTrial(moment);
       const isHealthy = attempts.every((attempt) => attempt.isHealthy);
-      const { verifier } = this.#program;
       if (this.#advisory.includes(moment)) {
         this.#isBlocked = !isHealthy;
         if (!isHealthy) return;
-        // Results accumulate, so the command would also fail at every later moment.
-        if (verifier?.failure) [verifier.failure, verifier.isStopped] = [null, true];
       } else if (!isHealthy) {
         throw new Error(
           `the program did not resume after "${describeInjectedFault(moment)}", even when it was restarted`,
         );
-      } else if (verifier?.failure) return;
+      } else if (this.#program.verifier?.failure) return;
       if (!this.#isClosing) this.#compareCommits();
       this.#dropUnreachableMoments();
     }
@@ -301,7 +298,7 @@ export class ProbeRun {
   async #awaitMissingResults(): Promise<void> {
     const { forMs, promise } = this.#options;
     const attempts = this.#trials.flatMap((each) => (each.result.outcome === 'broken' ? each.attempts : []));
-    const isComplete = (): boolean => attempts.every(({ count }) => count().lost.length === 0);
+    const isComplete = (): boolean => attempts.every(({ count }) => !count().lost.some(mayBeLate));
     if (forMs <= defaultProbeMs || promise === 'at-most-once' || isComplete()) return;
     this.#reportProgress(this.#trials.length, this.#trials.length, 'waiting for the missing results');
     await this.#program.pollUntil(isComplete, forMs - this.#elapsedMs);
@@ -326,7 +323,7 @@ export class ProbeRun {
     const attempts: FaultTrialResult[] = [];
     const combine = (): ProbeFaultResult => this.#combine(moment, attempts, this.#elapsedMs - startMs);
     const needsAttempt = (): boolean =>
-      isAdvisory ? attempts.length === 0 : needsAnotherAttempt(moment, attempts, this.#context);
+      isAdvisory ? needsAdvisoryAttempt(attempts, promise) : needsAnotherAttempt(moment, attempts, this.#context);
     observer?.onTrialStart();
     try {
       while (needsAttempt()) {
@@ -335,6 +332,9 @@ export class ProbeRun {
         const abortNote = this.#aborter.count > count ? 'the probe aborted the open transaction that blocked it' : null;
         attempts.push({ ...attempt, note: attempt.note ?? abortNote });
         this.#recoversCommitted ||= attempt.hasRecoveredCommitted;
+        // Results accumulate, so the command would also fail at every later attempt.
+        const { verifier } = this.#program;
+        if (isAdvisory && verifier?.failure) [verifier.failure, verifier.isStopped] = [null, true];
       }
     } catch (error) {
       const isOutOfTime = error instanceof ProbeAborted && !this.#isAborted;
@@ -358,11 +358,10 @@ export class ProbeRun {
   }
 
   #combine(moment: ProbeMoment, attempts: readonly FaultTrialResult[], elapsedMs: number): ProbeFaultResult {
-    const [attempt] = attempts;
     const combined = combineFaultAttempts(moment, attempts, this.#context, elapsedMs);
     const result = { ...combined, ...measureMissingTime(attempts, this.#polledMs) };
-    return attempt !== undefined && this.#advisory.includes(moment)
-      ? toAdvisoryResult(result, attempt, {
+    return this.#advisory.includes(moment)
+      ? toAdvisoryResult(result, attempts, {
           ...this.#context,
           usesTransactions: this.#program.requestLog.hasSent('EndTxn'),
         })

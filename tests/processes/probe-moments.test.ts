@@ -74,6 +74,18 @@ test('a service that abandons a poll at a malformed record is broken, and the fi
   expect(report.moments[0]?.lost).toBeGreaterThanOrEqual(4);
 });
 
+test('a service that loses valid records twice at an advisory moment is broken', async () => {
+  const report = await probe(planProgram('log-reader', ['drops-poll']), 'null value');
+  expect(report).toMatchObject({ outcome: 'broken', findings: [{ cause: 'drops-batch' }], warnings: [] });
+  expect(report.moments).toMatchObject([{ attempts: 2, failedAttempts: 2 }]);
+});
+
+test('a committed record whose dead letter the broker refused is lost', async () => {
+  const report = await probe(planProgram('log-reader', ['loses-dead-letter']), 'poison');
+  const why = expect.stringMatching(/to orders-\d+-dlq with MESSAGE_TOO_LARGE/);
+  expect(report).toMatchObject({ outcome: 'broken', findings: [{ cause: 'refused-dead-letter', why }] });
+});
+
 test('a reader of uncommitted records gets only a note, which its drill turns into an expectation', async () => {
   const plan = planProgram('log-reader', ['reads-uncommitted']);
   const report = await probe(plan, 'an aborted batch');

@@ -1,7 +1,8 @@
 // A kafkajs service that reads orders and writes an invoice for each. Every variant works on a plain log, but each of the
 // weak ones makes one mistake that shows on the logs of production.
 //
-// Usage: probed-log-reader.mjs BOOTSTRAP sound|waits-for-end|reads-uncommitted|counts-offsets|decodes-nulls|gives-up|drops-poll
+// Usage: probed-log-reader.mjs BOOTSTRAP sound|waits-for-end|reads-uncommitted|counts-offsets|decodes-nulls|gives-up|drops-poll|
+// loses-dead-letter
 
 import { Kafka, logLevel } from 'kafkajs';
 import '../support/kafkajs-idle-timer.mjs';
@@ -32,7 +33,15 @@ async function writeInvoices({ batch: { topic, partition, messages: fetched, hig
   // This is the effect of a `catch` around the whole batch: the next commit covers the records that it abandoned.
   if (variant === 'drops-poll' && messages.some(({ key, value }) => key === null || !text(value)?.startsWith('{')))
     return;
-  const invoices = messages.map(({ key, value }) => ({ key: text(key), value: `invoice for ${text(value)}` }));
+  const isMalformed = ({ value }) => variant === 'loses-dead-letter' && !text(value)?.startsWith('{');
+  for (const { key, value } of messages.filter(isMalformed)) {
+    // The header makes the record larger than a broker accepts.
+    const deadLetter = { key, value, headers: { trace: 'x'.repeat(1_100_000) } };
+    await producer.send({ topic: `${inputTopic}-dlq`, messages: [deadLetter] }).catch(() => undefined);
+  }
+  const invoices = messages
+    .filter((each) => !isMalformed(each))
+    .map(({ key, value }) => ({ key: text(key), value: `invoice for ${text(value)}` }));
   // When kafkajs retries a send, it skips the brokers that have already responded. It therefore drops the records of a
   // partition that has moved to one of them, unless each record is sent alone.
   for (const invoice of invoices) await producer.send({ topic: outputTopic, messages: [invoice] });

@@ -197,3 +197,9 @@ export function findPlanProblems(
   }
   return problems;
 }
+
+/**
+ * Matches Kafka Streams changelogs and topics that start with an underscore, such as `_schemas`. They are not searched
+ * for the output of the program under test, unless they are configured as output topics.
+ */
+export const isStateTopic = (topic: string): boolean => /^_|-changelog$/.test(topic);

@@ -17,7 +17,7 @@ import { explainWhyProgramNotReady, ProgramNotReadyError } from './not-ready.ts'
 import type { Condition, ProgramUnderTestContext } from './program-context.ts';
 import { defaultProgramTimings, deriveProgramTimeouts, type ProgramTimeouts } from './program-timeouts.ts';
 import { ProgramHarness } from './program-harness.ts';
-import { countsIds, hasInput, type ProgramPlan } from './program-plan.ts';
+import { isStateTopic, countsIds, hasInput, type ProgramPlan } from './program-plan.ts';
 import { inputPartitionName, probeClientId } from './input/input-record-feed.ts';
 import type { InputPartition, InputRecord, InputRecordFeed } from './input/input-record-feed.ts';
 import { InputRecordLedger } from './input/input-record-ledger.ts';
@@ -71,11 +71,6 @@ const quietMs = 350;
  * progress.
  */
 const stallPeriodsMax = 4;
-/**
- * Matches Kafka Streams changelogs and topics that start with an underscore, such as `_schemas`. They are not searched
- * for the output of the program under test, unless they are configured as output topics.
- */
-const stateTopic = /^_|-changelog$/;
 
 export class ProgramUnderTest implements ProgramUnderTestContext {
   readonly world: ProgramTestEnvironment;
@@ -274,7 +269,8 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
 
   /** Counts the lost and duplicated records among `settledRecords`. */
   counts(): DeliveryOutcomeCounts {
-    return this.ledger.count(this.settledRecords);
+    const counts = this.ledger.count(this.settledRecords);
+    return { ...counts, lost: [...counts.lost, ...this.ledger.refusedRecords] };
   }
 
   /** False for a program that keeps its own positions, or commits before it writes and may repeat results from its own store. */
@@ -426,7 +422,7 @@ export class ProgramUnderTest implements ProgramUnderTestContext {
     const startMs = this.#nowMs;
     this.#options.onPoll?.(this);
     for (const topic of this.requestLog.writes.keys()) {
-      if (!this.plan.inputs.includes(topic) && !stateTopic.test(topic)) this.outputCollector.watch(topic);
+      if (!this.plan.inputs.includes(topic) && !isStateTopic(topic)) this.outputCollector.watch(topic);
     }
     if (startMs >= this.#nextOffsetsRefreshMs) {
       await this.committedOffsets.refresh();

@@ -167,7 +167,8 @@ function describeWarnings({ warnings }: ProbeReport): readonly string[] {
 /**
  * Describes how many output records the program wrote for one input record, such as `no result` or `1 of 2 results`.
  */
-export function describeOutputRecordCount({ copies, expected }: RecordOutcome): string {
+export function describeOutputRecordCount({ copies, expected, refusal }: RecordOutcome): string {
+  if (refusal !== undefined) return `refused by ${refusal.topic}`;
   if (copies === 0) return 'no result';
   if (copies < expected) return `${copies} of ${expected} results`;
   return `${plural(copies, 'result')}${expected === 1 ? '' : ` instead of ${expected}`}`;

@@ -9,6 +9,7 @@ import { isExitConnectedToFault } from '../requests/exit-cause.ts';
 import { isBelow } from '../requests/fetch-positions.ts';
 import { injectFaultIntoProgram } from './inject-fault.ts';
 import { runLogTrial } from './log-trial.ts';
+import { judgeDeadLetter } from './odd-record.ts';
 import type { ProgramUnderTest } from '../program-under-test.ts';
 import type { FaultTrialResult, Resumption } from '../trial-result.ts';
 import { SecondFault } from './second-fault.ts';
@@ -77,11 +78,12 @@ export async function runFaultTrial(
   }
   const isStalled = isHealthy && (missedFailover || (!hasResumed && !mayStop && !wasStarting));
   const longestPauseMs = injectedMs === null ? null : findLongestPauseMs(program, injectedMs);
+  if (injectedFault?.passedRecord) await judgeDeadLetter(program, injectedFault.passedRecord, 'the malformed record');
   const count = ledger.endTrial(program.settledRecords);
   // Wait for late retries before counting a record as lost. Skip the wait only if the program under test was killed and
   // resumes from committed offsets, because its pending retries died with the old process.
   if (moment.disturbance !== 'kill' || !ledger.usesCommits) {
-    await program.pollUntil(() => count().lost.length === 0, lateRetryMs);
+    await program.pollUntil(() => count().lost.every(({ refusal }) => refusal !== undefined), lateRetryMs);
   }
   // After the program under test is killed and restarted, a write from the old process may still be in flight. A record
   // in an output topic therefore counts as coming from the new process only if it appeared after the new process's

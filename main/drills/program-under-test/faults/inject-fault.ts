@@ -15,7 +15,7 @@ import { removeLeader } from './remove-leader.ts';
 import { restartBrokersInTurn } from './rolling-restart.ts';
 import type { SecondFault } from './second-fault.ts';
 import { chooseDefaultError, followsRemoval } from './survivable-errors.ts';
-import type { InputRecord } from '../input/input-record-feed.ts';
+import type { InputPartition, InputRecord } from '../input/input-record-feed.ts';
 
 export type InjectedFault = {
   /** The wall-clock time at which the fault began. */
@@ -33,6 +33,8 @@ export type InjectedFault = {
   readonly missedFailover?: boolean;
   /** The wall-clock time at which the dead broker was started again. */
   readonly brokerStartedMs?: number;
+  /** The position of the malformed record, if the program committed past it by itself. */
+  readonly passedRecord?: InputPartition & { readonly offset: number };
 };
 
 type Effect = Omit<InjectedFault, 'atMs'>;
@@ -376,7 +378,7 @@ async function poison(program: ProgramUnderTest): Promise<InjectedFault | null> 
     () => committedOffsets.isPast(position) || isBlocked(),
     timeouts.reachMs + 2 * timings.startMs,
   );
-  if (committedOffsets.isPast(position)) return { atMs };
+  if (committedOffsets.isPast(position)) return { atMs, passedRecord: position };
   await restartAfterPosition(program, position);
   return { atMs, note: 'the record blocked its partition until the probe skipped it' };
 }

@@ -9,7 +9,7 @@ import { findErrorLine } from '../error-line.ts';
 import type { FaultTrialResult } from '../trial-result.ts';
 import { inputPartitionName, type InputPartition, type InputRecord } from '../input/input-record-feed.ts';
 import { LogWriter } from './log-writer.ts';
-import { restartAfterPosition, writeAmongValidRecords } from './odd-record.ts';
+import { judgeDeadLetter, restartAfterPosition, writeAmongValidRecords } from './odd-record.ts';
 import { hasUniqueKeys } from '../program-plan.ts';
 import type { ProgramUnderTest } from '../program-under-test.ts';
 import { verifySettled } from '../verify-results.ts';
@@ -40,7 +40,8 @@ export async function runLogTrial(
   if (!(await program.drain())) throw new Error('the program did not finish its earlier records');
   ledger.endTrial(program.settledRecords);
   // The command's file has no form for these records, and only the program's author knows what they should change.
-  if (kind === 'null-key' || kind === 'null-value') verifier?.stop();
+  const hasNull = kind === 'null-key' || kind === 'null-value';
+  if (hasNull) verifier?.stop();
   const [{ ended }, injectedMs] = [instances, world.runtime.clock.wallMs()];
   const hasCrashed = (): boolean => instances.ended - ended >= exitsMax;
   const stretch = await writeStretch(program, target, kind, hasCrashed);
@@ -64,6 +65,7 @@ export async function runLogTrial(
   if (!hasPassed || countAborted() > 0) verifier?.stop();
   const verifyFailure = await verifyBriefly(program);
   const isHealthy = hasPassed ? await program.drain() : isSkipped && (await program.recover());
+  if (hasNull && hasPassed) await judgeDeadLetter(program, position, 'the null record');
   program.abortedHandled += countAborted();
   const skipNote = isSkipped ? 'the probe moved its committed offset past this part of the log' : undefined;
   return {

@@ -1,6 +1,7 @@
 // Tracks each input record of the program under test: when it was sent, what output the program produced for it, and
 // whether the program has committed its offset.
 
+import type { RecordOutcome } from '../../../contract/probe-views.ts';
 import type { CommittedOffsetTracker } from '../committed-offset-tracker.ts';
 import { countOutcomes, classifyInputRecord } from '../record-outcomes.ts';
 import type {
@@ -38,6 +39,10 @@ export class InputRecordLedger {
    * partition.
    */
   usesCommits = true;
+  /** The malformed and null records that are lost because their dead letters were refused. */
+  readonly refusedRecords: RecordOutcome[] = [];
+  /** The number of `refusedRecords` that `endTrial` has counted. */
+  #refusedCount = 0;
   readonly #options: InputRecordLedgerOptions;
   readonly #controls = new Map<string, InputRecord>();
   readonly #excluded = new Set<string>();
@@ -226,7 +231,9 @@ export class InputRecordLedger {
     const duplicatesOf = (verdict: InputRecordVerdict): number => ('duplicates' in verdict ? verdict.duplicates : 0);
     this.#judged = new Map(records.map((record) => [record.id, duplicatesOf(this.classify(record))]));
     const newRecords = records.filter(({ id }) => !before.has(id));
-    return () => ({ ...counts, lost: counts.lost.length === 0 ? [] : this.count(newRecords).lost });
+    const refused = this.refusedRecords.slice(this.#refusedCount);
+    this.#refusedCount = this.refusedRecords.length;
+    return () => ({ ...counts, lost: [...(counts.lost.length === 0 ? [] : this.count(newRecords).lost), ...refused] });
   }
 
   #count(records: readonly InputRecord[], before: ReadonlyMap<string, number>): DeliveryOutcomeCounts {

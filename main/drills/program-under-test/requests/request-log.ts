@@ -8,6 +8,7 @@ import type { ClientRequestFeed } from '../../running/drill-environment.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import { FetchPositions } from './fetch-positions.ts';
 import { extractCommits, findNestedFields, fieldValue, topicName, type ObservedCommit } from './observed-commits.ts';
+import { extractWriteResults, type WriteResult } from './write-results.ts';
 import type { RequestTraits } from '../faults/survivable-errors.ts';
 
 export type ProducerSettings = {
@@ -50,6 +51,8 @@ export class RequestLog {
   lastSkippedMs = 0;
   /** The transactional id of the latest InitProducerId request that had one. */
   transactionalId: string | null = null;
+  /** While this is a list, the result of each completed Produce request is decoded and added to it. */
+  writeResults: WriteResult[] | null = null;
   #skipped = 0;
   /** The wall-clock times of the OffsetFetch requests that an open transaction made fail. */
   #unstableOffsetsMs: number[] = [];
@@ -204,6 +207,7 @@ export class RequestLog {
       if (known === undefined) this.#noteLeaderEpoch(request);
       if (known === undefined) this.#noteOffsetQuery(request);
       if (commitApis.includes(api) && isAccepted(request) && known?.state !== state) this.#noteCommits(request);
+      if (api === 'Produce' && isHandled(request) && known?.state !== state) this.#noteWriteResults(request);
     }
     if (clients === null) return;
     const skipped = clients.reduce((sum, { kind, unlisted }) => sum + (kind === 'client' ? unlisted : 0), 0);
@@ -219,6 +223,12 @@ export class RequestLog {
     const commits = extractCommits(api, this.#fieldsOf(id), wallMs);
     this.commits.push(...commits);
     for (const { group, topic } of commits) this.#noteReader(api, group, topic);
+  }
+
+  #noteWriteResults(view: RequestView): void {
+    if (this.writeResults === null) return;
+    const { request, answer } = this.#source.details(view.id);
+    this.writeResults.push(...extractWriteResults(view, request?.fields ?? [], answer?.fields ?? []));
   }
 
   #noteTopics({ id, api, client, subject }: RequestView): void {
@@ -289,6 +299,10 @@ export class RequestLog {
   }
 }
 
-function isAccepted({ state, errors }: RequestView): boolean {
-  return (state === 'answered' || state === 'none') && errors.length === 0;
+function isHandled({ state }: RequestView): boolean {
+  return state === 'answered' || state === 'none';
+}
+
+function isAccepted(request: RequestView): boolean {
+  return isHandled(request) && request.errors.length === 0;
 }
