@@ -10,7 +10,7 @@ export default {
     'main/broker/process.ts',
     'main/host/apache-kafka/sidecar/process.ts',
     'main/records/io/judge-thread.ts',
-    'build/building/launcher.mjs',
+    'build/building/{launcher.mjs,shared-entry.cjs}',
     'build/releasing/{binary-main.cjs,icons.mjs,release-notes.mjs}',
     'build/action/action.mjs',
     'build/starting/electron-installer-hooks.mjs',

@@ -56,7 +56,7 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
     build({
       ...cjs,
       entryPoints: {
-        'cli/main': 'app/cli/main.ts',
+        'cli/main': 'build/building/shared-entry.cjs',
         'broker/process': 'main/broker/process.ts',
         'broker/kafka-sidecar': 'main/host/apache-kafka/sidecar/process.ts',
         // The worker thread that searches messages.
@@ -65,8 +65,6 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
       // Compile `import()` to `require`: the launcher runs the bundle as a `vm.Script`, which has no module loader.
       supported: { 'dynamic-import': false },
     }),
-    // Short identifiers keep the package within its size limit. Functions and classes keep their names in stack traces.
-    build({ ...cjs, entryPoints: { embed: 'main/host/embed.ts' }, minifyIdentifiers: true, keepNames: true }),
   ];
   if (!isPackage) {
     jobs.push(
@@ -78,6 +76,7 @@ export async function bundleNodeEntryPoints({ isPackage = false } = {}) {
   }
   const [results, simulator] = await Promise.all([Promise.all(jobs), bundleSimulator(commonOptions.define ?? {})]);
   const files = new Map(results.flatMap(({ outputFiles }) => outputFiles.map(({ path, text }) => [path, text])));
+  files.set(join(root, 'dist/embed.cjs'), "module.exports = require('./cli/main.cjs');\n");
   files.set(join(root, 'dist/embed.js'), generateEsmWrapper(readFileSync(join(root, 'main/host/embed.ts'), 'utf8')));
   for (const entry of ['cli/main', 'broker/process']) {
     const bundle = join(root, 'dist', `${entry}.cjs`);

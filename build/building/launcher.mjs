@@ -11,7 +11,7 @@ const bundle = fileURLToPath(import.meta.url).replace(/\.js$/, '.cjs');
 const bytecode = bundle.replace(/\.cjs$/, `-${process.arch}-${process.versions.v8}.bytecode`);
 // The build escapes all non-ASCII characters in these bundles, so reading them as Latin-1 is safe and skips UTF-8
 // decoding.
-const script = new Script(`(function (require, __filename) {${readFileSync(bundle, 'latin1')}\n})`, {
+const script = new Script(`(function (require, __filename, module) {${readFileSync(bundle, 'latin1')}\n})`, {
   filename: bundle,
   cachedData: existsSync(bytecode) ? readFileSync(bytecode) : undefined,
 });

@@ -369,7 +369,8 @@ function securedAccess({ users, tls, secureInternal }: StartClusterOptions): Sec
   };
 }
 
-const distDirectory = () => dirname(fileURLToPath(import.meta.url));
+/** This module is bundled into dist/cli/main.cjs. */
+const distDirectory = () => join(dirname(fileURLToPath(import.meta.url)), '..');
 const brokerScript = () => join(distDirectory(), 'broker', 'process.js');
 const findDrill = (nameOrFile: string) =>
   new DrillLibrary(nodeRuntime().disk, join(distDirectory(), 'drills')).find(nameOrFile);

@@ -153,10 +153,9 @@ export class RecordMatcher {
  */
 function threadScript(): string | null {
   const here = import.meta.url.replace('app.asar/', 'app.asar.unpacked/');
-  // The first path applies when running dist/cli/main.cjs or dist/electron/main.cjs, and the second when running
-  // dist/embed.cjs.
-  const candidates = ['../broker/judge.cjs', './broker/judge.cjs'].map((path) => fileURLToPath(new URL(path, here)));
-  return candidates.find((path) => existsSync(path)) ?? null;
+  // This module is bundled into dist/cli/main.cjs and dist/electron/main.cjs.
+  const path = fileURLToPath(new URL('../broker/judge.cjs', here));
+  return existsSync(path) ? path : null;
 }
 
 function filterTooSlowError(): ClusterError {
