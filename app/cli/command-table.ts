@@ -95,7 +95,7 @@ const upOptions = {
 // In `run`, standard input belongs to the command.
 const { 'with-stdin': _withStdin, ...runOptions } = upOptions;
 
-/** With a command, `drill services` also takes the options of `run`. */
+/** With a file or a command, `drill services` also takes the options of `run`. */
 export const serviceDrillOptions = {
   service: repeatableOption('NAME', 'services: waits for this service, and judges only the named ones'),
   unchecked: repeatableOption('NAME', 'services: lets this service pass although its results cannot be checked'),
@@ -425,10 +425,10 @@ export const commands = {
     summary: 'rehearse a failure',
     forms: [
       [
-        'services [-- COMMAND…]',
+        'services [--file FILE] [-- COMMAND…]',
         'Takes your own services through restarts, crashes, cuts and freezes of brokers, and prints a verdict for each. ' +
-          'It drills the running cluster, or else runs the command on a temporary one, with the options and variables of ' +
-          '"highwater run". Exit code 1 if a service failed, and 3 if undecided.',
+          'It drills the running cluster. With --file or a command, it starts a temporary cluster with the options of ' +
+          '"highwater run", and runs the command or else the services of the file. Exit code 1 if a service failed, and 3 if undecided.',
       ],
       [
         'list | run NAME|FILE | replay FILE',

@@ -1,11 +1,16 @@
 // `highwater drill services`: takes the user's own services through the failures of brokers, and prints a verdict for each.
-// It drills a running cluster, or runs a command on a temporary one. Only the result goes to standard output.
+// It drills a running cluster, or starts a temporary one with a project file's services or a command.
+// Only the result goes to standard output.
 
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import type { SupervisorConnection } from '../../main/cluster/supervisor/control-client.ts';
 import type { InputOf } from '../../main/contract/contract.ts';
 import { canLoseRecords, type ComparedDrill, type ServiceDrillPlan } from '../../main/contract/service-drill.ts';
+import { isInternalTopic } from '../../main/core/partitions/internal-topics.ts';
+import { listWeakLines } from '../../main/project/grow-project.ts';
+import type { Project } from '../../main/project/project.ts';
 import { runInBackground } from '../../main/runtime/node/background-program.ts';
+import { listWeakTopics } from '../../main/service-drill/cluster-fitness.ts';
 import { describeDrill, describePlan } from '../../main/service-drill/common/headline.ts';
 import { renderReport, summarizeDrill } from '../../main/service-drill/common/reports.ts';
 import { interruptDrill, judgeDrill } from '../../main/service-drill/common/verdict.ts';
@@ -17,6 +22,7 @@ import { formatServiceDrill } from './output/service-drill.ts';
 import { escapeToOneLine } from './output/terminal.ts';
 import { writeFile } from './output/write-file.ts';
 import { parseArguments, splitOffCommand, type OptionValues, type ParsedArguments } from './parse-options.ts';
+import { planTemporaryDrill } from './run/temporary-drill.ts';
 import { describeStartError, withTemporaryCluster, type CommandSetting } from './run/temporary-cluster.ts';
 import { connectToRunningCluster } from './running.ts';
 import { selectProjectCluster } from './target/project-cluster.ts';
@@ -44,7 +50,8 @@ export async function drillServices(args: string[], io = createStdioConsole()): 
     ...(maxWaitMs !== undefined && { maxWaitMs }),
   };
   try {
-    if (command.length > 0) return await drillCommand(parsed, command, criteria, io);
+    if (command.length > 0 || parsed.values.file !== undefined)
+      return await drillTemporaryCluster(parsed, command, criteria, io);
     return await drillRunningCluster(parsed, criteria, io);
   } catch (error) {
     // The usual code of an error, 1, would mean that a service has failed.
@@ -57,7 +64,9 @@ export async function drillServices(args: string[], io = createStdioConsole()): 
 async function drillRunningCluster(parsed: Arguments, criteria: Criteria, io: CommandConsole): Promise<number> {
   const ofCommand = Object.keys(parsed.values).find((name) => !(name in serviceDrillOptions));
   if (ofCommand !== undefined)
-    throw new UsageError(`--${ofCommand} sets up a temporary cluster, so it needs a command, as in: -- ./start.sh`);
+    throw new UsageError(
+      `--${ofCommand} sets up a temporary cluster, so it needs --file highwater.yaml, or a command, as in: -- ./start.sh`,
+    );
   const { cluster, data } = parsed.values;
   const selection = { ...(cluster !== undefined && { cluster }), ...(data !== undefined && { data }) };
   const target = selectProjectCluster('drill services', { values: selection, positionals: [] });
@@ -76,7 +85,7 @@ async function drillRunningCluster(parsed: Arguments, criteria: Criteria, io: Co
   }
 }
 
-async function drillCommand(
+async function drillTemporaryCluster(
   parsed: Arguments,
   command: readonly string[],
   criteria: Criteria,
@@ -93,38 +102,61 @@ async function drillCommand(
   } = parsed.values;
   const { json: _json, cluster, ...ofRun } = others;
   if (cluster !== undefined)
-    throw new UsageError('a command runs on a temporary cluster, so --cluster cannot be used with it');
-  const outcome = await withTemporaryCluster({ values: ofRun, positionals: [] }, command, (setting) =>
-    runCommand(setting, criteria, io),
-  );
+    throw new UsageError('--file or a command starts a temporary cluster, so --cluster cannot be used with it');
+  const { project, values, grownFrom, growsProject, names } = planTemporaryDrill(ofRun, command, criteria.names ?? []);
+  const input = { ...criteria, names, ...(grownFrom !== undefined && { grownFrom }) };
+  const drill = (setting: CommandSetting) => drillWithCommand(setting, input, project, io);
+  const outcome = await withTemporaryCluster({ values, positionals: [] }, command, drill, { growsProject });
   if ('result' in outcome) return report(outcome.result, parsed, io);
   return outcome.exitCode === 2 ? outcome.exitCode : exitCodes.undecided;
 }
 
 /** A command that fails during a failure may be the service itself, so the drill continues and judges it. */
-async function runCommand(setting: CommandSetting, criteria: Criteria, io: CommandConsole): Promise<ComparedDrill> {
-  const { cluster, command, env, parentExit } = setting;
+async function drillWithCommand(
+  { cluster, command, env, parentExit }: CommandSetting,
+  criteria: Criteria,
+  project: Project | null,
+  io: CommandConsole,
+): Promise<ComparedDrill> {
   const connection = await connectToRunningCluster(cluster.dataDir);
-  const plan = await connection.request('serviceDrill.plan', { names: criteria.names });
-  if (plan.obstacles.length > 0) return refuse(plan);
-  const program = runInBackground(command, env);
+  let program: ReturnType<typeof runInBackground> | null = null;
   let failure: string | null = null;
-  void program.exited.then(
-    ({ code, signal }) => {
-      if (code !== 0) failure = `The command ${signal === null ? `exited with ${code}` : `was ended by ${signal}`}.`;
-    },
-    (error: unknown) => (failure = `The command ${describeStartError(command, error)}.`),
-  );
   const mustStop = ({ drill }: ComparedDrill): boolean =>
     parentExit.aborted || (failure !== null && drill.phase === 'waiting');
   try {
+    const plan = await connection.request('serviceDrill.plan', criteria);
+    if (plan.obstacles.length > 0) return await addLinesToChange(refuse(plan), connection, project);
+    program = command.length === 0 ? null : runInBackground(command, env);
+    void program?.exited.then(
+      ({ code, signal }) => {
+        if (code !== 0) failure = `The command ${signal === null ? `exited with ${code}` : `was ended by ${signal}`}.`;
+      },
+      (error: unknown) => (failure = `The command ${describeStartError(command, error)}.`),
+    );
     const { drill, previous } = await follow(connection, criteria, io, mustStop);
     const problem = drill.failures.length === 0 ? (failure ?? drill.problem) : (drill.problem ?? failure);
-    return { drill: { ...drill, problem }, previous };
+    return await addLinesToChange({ drill: { ...drill, problem }, previous }, connection, project);
   } finally {
     connection.close();
-    await program.end();
+    await program?.end();
   }
+}
+
+/** If a drill ended early on a cluster with weak topics, its problem names the lines of the file that make them so. */
+async function addLinesToChange(
+  compared: ComparedDrill,
+  connection: SupervisorConnection,
+  project: Project | null,
+): Promise<ComparedDrill> {
+  const { problem, grownFrom, services } = compared.drill;
+  if (problem === null || project === null || grownFrom !== undefined) return compared;
+  // The cluster may have ended, which the problem then states.
+  const snapshot = await connection.request('cluster.snapshot', {}).catch(() => null);
+  if (snapshot === null) return compared;
+  const used = new Set(services.flatMap(({ readTopics, writtenTopics }) => [...readTopics, ...writtenTopics]));
+  const weak = listWeakTopics(snapshot.view).filter((topic) => used.has(topic) || isInternalTopic(topic));
+  const lines = new Set(weak.flatMap((topic) => listWeakLines(project, topic)));
+  return { ...compared, drill: { ...compared.drill, problem: [problem, ...lines].join(' ') } };
 }
 
 const refuse = ({ drill, obstacles }: ServiceDrillPlan): ComparedDrill => ({

@@ -53,6 +53,7 @@ export async function parseEngineOptions(
   persistentDir: string,
   confirm: ConfirmStart,
   confirmCuts?: (cuts: string) => Promise<boolean>,
+  adaptProject = (project: Project): Project => project,
 ): Promise<Omit<EngineOptions, 'brokerScript'>> {
   const ephemeral = parsed.values.ephemeral === true;
   const brokers = integerOption(parsed, 'brokers');
@@ -93,7 +94,7 @@ export async function parseEngineOptions(
   const { disk } = nodeRuntime();
   const file = parsed.values.file;
   if (file === '') throw new UsageError('--file needs a project file, but the value is empty');
-  const project = file === undefined ? null : readProject(disk, file);
+  const project = file === undefined ? null : adaptProject(readProject(disk, file));
   const name = project?.name ?? null;
   const isDirectoryNamed =
     name !== null && (parsed.values.data ?? readEnvironmentVariable('HIGHWATER_DATA')) === undefined;

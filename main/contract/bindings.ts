@@ -69,6 +69,7 @@ export const bindings = {
   'broker.add': [],
   'broker.remove': [],
   'broker.replicate': [],
+  'broker.grow': [],
   'broker.cancelMoves': [],
   'groups.setQuickRejoin': [],
   'cluster.enableRegistry': [],

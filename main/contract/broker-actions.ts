@@ -16,6 +16,7 @@ export const brokerActions = {
   'broker.remove': 'was removed',
   'broker.add': 'A broker was added',
   'broker.replicate': 'Replicas were added',
+  'broker.grow': 'Replicas were added',
   'fault.add': 'A fault was added',
   'fault.clear': 'A fault was healed',
   'fault.clearAll': 'The faults were healed',

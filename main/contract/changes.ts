@@ -211,6 +211,7 @@ const effects = {
   'broker.remove': 'change',
   'broker.replicationPlan': 'none',
   'broker.replicate': 'change',
+  'broker.grow': 'change',
   'broker.cancelMoves': 'change',
   'groups.setQuickRejoin': 'change',
   'cluster.enableRegistry': 'change',

@@ -71,6 +71,10 @@ export const serviceOutputLinesMax = 2000;
 export const isServiceActive = ({ state }: Pick<DeclaredService, 'state'>): boolean =>
   state === 'starting' || state === 'running' || state === 'restarting';
 
+/** Whether a service has ended by itself, and is not started again. */
+export const hasGivenUp = ({ state }: Pick<DeclaredService, 'state'>): boolean =>
+  state === 'failed' || state === 'crash-loop' || state === 'finished';
+
 /** Every question about the commands of services ends with this sentence. */
 export const serviceConsentNote =
   'These commands run as you. Accepting them also covers the code that they run later, even after that code changes.';

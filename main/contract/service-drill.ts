@@ -48,6 +48,8 @@ export type DrilledService = {
   readonly ending?: Ending;
   /** Set if an absent service is declared in the project file, and is not running. */
   readonly isStopped?: true;
+  /** Set if an absent service is declared, and has ended by itself, so that the drill does not wait for it. */
+  readonly hasGivenUp?: true;
   /** Set if an absent service is declared, and has only just been started. */
   readonly isStarting?: true;
   /** Set if its process is unknown, as in a container. Unrelated programs can share a `defaultId`. */
@@ -143,6 +145,8 @@ export type ServiceDrill = {
   readonly criteria: DrillCriteria;
   /** Set if the drill repeats only a part of another, so that it cannot pass. */
   readonly repetition?: DrillRepetition;
+  /** The number of brokers in the project, if the drill's temporary cluster was given three instead. */
+  readonly grownFrom?: number;
   /** The mean duration of a failure in the previous drill, from which the time that is left is estimated. */
   readonly usualFailureMs?: number;
   /** The kinds of failure that apply to this cluster. */
@@ -163,6 +167,8 @@ export type ComparedDrill = { readonly drill: ServiceDrill; readonly previous: S
 export type ServiceDrillPlan = {
   readonly drill: ServiceDrill;
   readonly obstacles: readonly string[];
+  /** Set if the cluster began with one or two brokers, and `broker.grow` would make it fit for the drill. */
+  readonly canGrow?: true;
   /** The declared services that the drill needs, and that are not running. It starts only the accepted ones. */
   readonly stopped?: Readonly<Record<'accepted' | 'unaccepted', readonly string[]>>;
 };

@@ -35,22 +35,31 @@ export function listSharedRacks({ brokers }: ClusterView): { readonly rack: stri
   );
 }
 
+/** On Apache Kafka, an added broker cannot become a voter, so only dedicated controllers keep a quorum there. */
+export const canGrow = ({ brokers, controllers, engine }: ClusterView): boolean =>
+  brokers.filter(({ isAdded }) => !isAdded).length < brokersMin &&
+  (engine?.name !== 'apache-kafka' || controllers !== undefined);
+
+/** Returns the topics that cannot take writes in one of the outages. By default, each broker fails alone. */
+export function listWeakTopics(
+  { brokers, partitions }: ClusterView,
+  outages: readonly (readonly number[])[] = brokers.map(({ id }) => [id]),
+): string[] {
+  const weak = partitions.filter(({ replicas, inSyncMin = 1 }) =>
+    outages.some((failed) => replicas.filter(({ brokerId }) => !failed.includes(brokerId)).length < inSyncMin),
+  );
+  return [...new Set(weak.map(({ topic }) => topic))];
+}
+
 /** Returns the reasons why the cluster, or one of these topics, cannot survive a failure of the drill. */
 export function listWeaknesses(view: ClusterView, topics: ReadonlySet<string>): string[] {
   if (view.brokers.length < brokersMin)
     return [`The cluster has ${plural(view.brokers.length, 'broker')}, and a drill needs at least ${brokersMin}.`];
   const voterIds = view.quorum.voterIds ?? (view.controllers ?? view.brokers).map(({ id }) => id);
-  const partitions = view.partitions.filter(({ topic }) => topics.has(topic));
   const keepsQuorum = (failed: readonly number[]): boolean =>
     voterIds.filter((id) => !failed.includes(id)).length > voterIds.length / 2;
-  const listWeakTopics = (failed: readonly number[]): string[] =>
-    partitions
-      .filter(
-        ({ replicas, inSyncMin = 1 }) => replicas.filter((each) => !failed.includes(each.brokerId)).length < inSyncMin,
-      )
-      .map(({ topic }) => topic);
   const describe = (failure: string, outages: readonly (readonly number[])[], advice: string): string[] => {
-    const weak = [...new Set(outages.flatMap(listWeakTopics))];
+    const weak = listWeakTopics(view, outages).filter((topic) => topics.has(topic));
     return [
       ...(outages.every(keepsQuorum) ? [] : [`The controllers have no majority after ${failure}.`]),
       ...(weak.length > 0 ? [`${formatList(weak)} cannot take writes after ${failure}. ${advice}`] : []),

@@ -1,6 +1,6 @@
 // Turns the watched services into the rows of a drill.
 
-import type { DeclaredService } from '../contract/declared-services.ts';
+import { hasGivenUp, type DeclaredService } from '../contract/declared-services.ts';
 import type { ObservedProducer } from '../contract/observed-producers.ts';
 import type { DrillCriteria, DrilledProducer, DrilledService } from '../contract/service-drill.ts';
 import { nameWriter } from '../contract/service-views.ts';
@@ -88,6 +88,7 @@ export function withAbsent(
       ...describeAbsent(name, -1 - index),
       ...(startedWallMs === null && { isStopped: true }),
       ...(isStarting && { isStarting }),
+      ...(declared.some((each) => each.name === name && hasGivenUp(each)) && { hasGivenUp: true }),
     };
   });
   return [...services, ...absent];

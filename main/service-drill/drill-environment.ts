@@ -24,6 +24,8 @@ export type ServiceDrillEnvironment = Pick<FailureControl, 'clock' | 'view'> & {
   readonly countReadable: CountReadable;
   readonly listProducers: () => Promise<readonly ObservedProducer[]>;
   readonly readRun: (runId: string) => FailureRun;
+  /** Gives every topic three replicas and a minimum ISR of 2. */
+  readonly raiseTopics: () => Promise<unknown>;
   readonly restoreLeaders: () => Promise<void>;
   readonly createComparer: () => Pick<InputComparer, 'mark' | 'compare' | 'findRepeatedResults' | 'recordCount'>;
 };

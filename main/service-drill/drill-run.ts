@@ -5,7 +5,7 @@ import type { ClusterView } from '../contract/views.ts';
 import { aftermathMs, resumeMsMax } from '../core/clients/pauses.ts';
 import { errorMessage } from '../core/error-message.ts';
 import { pause } from '../runtime/pause.ts';
-import { isClusterHealthy, isCountingFailure, listWeaknesses } from './cluster-fitness.ts';
+import { isClusterHealthy, isCountingFailure, listWeaknesses, listWeakTopics } from './cluster-fitness.ts';
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
 import type { ServiceDrillEnvironment } from './drill-environment.ts';
 import { FailureTrial } from './failure-trial.ts';
@@ -153,7 +153,10 @@ export class ServiceDrillRun {
       const services = this.#services;
       const activeSinceMs = services.map(({ firstActiveMs }) => firstActiveMs).filter(Number.isFinite);
       const changedMs = Math.max(...activeSinceMs, ...services.map(({ firstSeenMs }) => firstSeenMs));
-      const isComplete = names.every((name) => services.some((each) => each.name === name));
+      const givenUp = this.#drill.services.flatMap(({ name, hasGivenUp }) => (hasGivenUp ? name : []));
+      const awaited = names.filter((name) => !givenUp.includes(name));
+      if (names.length > 0 && awaited.length === 0) return true;
+      const isComplete = awaited.every((name) => services.some((each) => each.name === name));
       const isStarting =
         this.#nowMs < this.#startMs + startWait.declaredMs && this.#drill.services.some((each) => each.isStarting);
       return isComplete && !isStarting && activeSinceMs.length > 0 && this.#nowMs >= changedMs + startWait.quietMs;
@@ -171,12 +174,22 @@ export class ServiceDrillRun {
     }
     await this.#waitForCluster((view) => isClusterHealthy(view) && !isCountingFailure(view));
     const running = this.#services.filter((each) => !each.hasEnded(this.#nowMs));
+    await this.#raiseWeakTopics();
     const weaknesses = listWeaknesses(readView(), listUsedTopics(running));
     if (weaknesses.length > 0) this.interrupt(weaknesses.join(' '));
     const planned = this.#plan(running);
     const [next = null, ...upcoming] = planned.length > 0 ? planned : this.#planConfirmation();
     this.#drill = { ...this.#drill, upcoming };
     return this.#isInterrupted ? null : next;
+  }
+
+  /** The services of a project with one broker often create their own topics, with one replica. */
+  async #raiseWeakTopics(): Promise<void> {
+    const { view: readView, raiseTopics } = this.#environment;
+    if (this.#drill.grownFrom === undefined || this.#isInterrupted || listWeakTopics(readView()).length === 0) return;
+    await raiseTopics();
+    await this.#watchUnlessInterrupted(calmMs, (view) => listWeakTopics(view).length === 0);
+    await this.#waitForCluster(isClusterHealthy);
   }
 
   #plan(services: readonly WatchedService[]): readonly PlannedFailure[] {

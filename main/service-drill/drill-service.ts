@@ -10,7 +10,7 @@ import {
   type ServiceDrill,
   type ServiceDrillPlan,
 } from '../contract/service-drill.ts';
-import { healingAdvice, isClusterHealthy, listWeaknesses } from './cluster-fitness.ts';
+import { canGrow, healingAdvice, isClusterHealthy, listWeaknesses } from './cluster-fitness.ts';
 import { measureUsualFailureMs } from './common/failure-words.ts';
 import { planRepetition } from './common/repetition.ts';
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
@@ -69,6 +69,7 @@ export class ServiceDrillService {
       profile,
       engine: view.engine,
       kinds: listFailureKinds(view),
+      ...(input.grownFrom !== undefined && { grownFrom: input.grownFrom }),
       ...(usualFailureMs !== undefined && { usualFailureMs }),
       phase: 'waiting',
       elapsedMs: 0,
@@ -107,12 +108,14 @@ export class ServiceDrillService {
       .some((id) => view.brokers.every((each) => each.id !== id));
     const ofBrokers = hasLostBroker ? ['A broker of that drill has been removed. Run a whole drill instead.'] : [];
     const upcoming = repeated ?? new Coverage().plan(watched, view, nowMs);
+    // The services that no name selects are not judged, and their topics need not survive.
+    const weaknesses = listWeaknesses(view, listUsedTopics(drill.grownFrom === undefined ? watched : []));
     return {
+      ...(weaknesses.length > 0 && ofHealth.length === 0 && canGrow(view) && { canGrow: true }),
       drill: { ...drill, services: withAbsent(services, criteria.names, declared, clock.wallMs()), upcoming },
-      // The services that no name selects are not judged, and their topics need not survive.
       obstacles: this.#options.jobs.isRunning('serviceDrill')
         ? ['Another drill of your services is running.']
-        : [...listWeaknesses(view, listUsedTopics(watched)), ...ofHealth, ...ofBrokers],
+        : [...weaknesses, ...ofHealth, ...ofBrokers],
     };
   }
 

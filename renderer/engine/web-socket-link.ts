@@ -23,6 +23,7 @@ const clusterStartEndpoints: ReadonlySet<Endpoint> = new Set([
   'project.apply',
   'checkpoints.restore',
   'cluster.clean',
+  'broker.grow',
   // These wait for a service to stop.
   'services.start',
   'services.stop',

@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/svelte';
 import { expect, test } from 'vitest';
-import type { ServiceDrill } from '../../main/contract/service-drill.ts';
+import type { ServiceDrill, ServiceDrillPlan } from '../../main/contract/service-drill.ts';
+import { buildDeclaredService } from '../features/cluster/services/declared-service.test-data.ts';
 import { failedDrill, plannedDrill, runningDrill } from '../features/drills/services/service-drill.test-data.ts';
 import { buildTestTopicView, buildTestWorkspaceList } from '../state/fixtures.test-data.ts';
 import { refuse, type FakeHandlers } from '../testing/fake-engine.ts';
@@ -121,6 +122,26 @@ test('Show the fix opens the producer, and the command for CI names the project 
   await user.keyboard('{Escape}');
   await user.click(await findButton('Show the fix'));
   expect(location.hash).toBe('#/producers?producer=OrderService&topic=orders&losses=3');
+});
+
+test('the command for CI needs no script if the project file declares the tested services', async () => {
+  const { user, page } = renderDrills([failedDrill]);
+  const list = buildTestWorkspaceList({ home: 'running' });
+  const project = { file: '/shop/highwater.yaml', fileName: 'highwater.yaml', folder: '/shop' };
+  page.workspaces.list = { ...list, workspaces: list.workspaces.map((each) => ({ ...each, project })) };
+  page.services.list = ['OrderService', 'payment_service', 'notifier'].map((name) => buildDeclaredService({ name }));
+  await user.click(await findButton('Run it in CI'));
+  await screen.findByText('highwater drill services --file highwater.yaml --junit drill.xml');
+  expect(screen.queryByText('./start.sh')).toBeNull();
+});
+
+test('a small cluster is grown with one button, after which the drill can start', async () => {
+  let plan: ServiceDrillPlan = { drill: plannedDrill, obstacles: ['The cluster has 1 broker.'], canGrow: true };
+  const grow = () => ((plan = { drill: plannedDrill, obstacles: [] }), null);
+  const { user } = renderDrills([], { handlers: { 'serviceDrill.plan': () => plan, 'broker.grow': grow } });
+  await user.click(await findButton('Drill my services…'));
+  await user.click(await findButton('Grow to three brokers'));
+  expect((await findButton('Start the drill')).disabled).toBe(false);
 });
 
 test('each row has its verdict, worst first, and one click leaves a service unchecked', async () => {

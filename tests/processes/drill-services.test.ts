@@ -1,7 +1,9 @@
 // Tests the exit codes, the streams and the clean-up of `highwater drill services`. The simulation tests its verdicts.
 
-import { expect, test } from 'vitest';
-import { eventually, isAlive } from '../support/cluster.ts';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { createTemporaryDirectory, eventually, isAlive } from '../support/cluster.ts';
 import { isWindows, startCommand } from './start-command.ts';
 
 const drill = (options: readonly string[], script: string) =>
@@ -28,10 +30,65 @@ test('a command that fails gives no verdict, and its output stays out of the JSO
   });
 });
 
-test('a cluster with two brokers is reported before the command runs', async () => {
-  const { code, stdout, stderr } = await drill(['--brokers', '2'], 'console.log("started")').ended;
-  expect({ code, stderr }).toEqual({ code: 3, stderr: '' });
-  expect(JSON.parse(stdout)).toMatchObject({ problem: 'The cluster has 2 brokers, and a drill needs at least 3.' });
+/** Drills a project file without a command. Each script becomes a service. */
+function drillFile(head: string, scripts: Readonly<Record<string, string>>) {
+  const directory = createTemporaryDirectory();
+  onTestFinished(directory.remove);
+  const services = Object.entries(scripts).map(([name, script]) => {
+    const service = { command: [process.execPath, '-e', script], directory: process.cwd(), restarts: false };
+    return `  ${name}: ${JSON.stringify(service)}`;
+  });
+  const file = join(directory.path, 'highwater.yaml');
+  writeFileSync(file, [head, 'services:', ...services].join('\n'));
+  return startCommand(['drill', 'services', '--json', '--file', file], { KAFKAJS_NO_PARTITIONER_WARNING: '1' });
+}
+
+test('a cluster with two brokers gets three', async () => {
+  const printBrokers = 'console.log(process.env.KAFKA_BOOTSTRAP_SERVERS.split(",").length, "brokers"); process.exit(7)';
+  const { stdout, stderr } = await drill(['--brokers', '2'], printBrokers).ended;
+  expect(stderr).toContain('3 brokers');
+  expect(JSON.parse(stdout)).toMatchObject({
+    grownFrom: 2,
+    summary: expect.stringContaining('The drill used three brokers instead of two'),
+  });
+});
+
+test('a file whose service never starts cannot pass', async () => {
+  const { code, stdout, stderr } = await drillFile('', { shop: 'console.log("no database"); process.exit(7)' }).ended;
+  expect(code).toBe(3);
+  expect(stderr).toContain('no database');
+  expect(JSON.parse(stdout)).toMatchObject({ grownFrom: null, services: [{ name: 'shop', verdict: 'notTested' }] });
+});
+
+test.skipIf(isWindows)(
+  'a project with one broker is drilled, even on a topic that its service gave one replica',
+  async () => {
+    const creator = `
+    const { Kafka } = require('kafkajs');
+    const admin = new Kafka({ brokers: process.env.KAFKA_BOOTSTRAP_SERVERS.split(',') }).admin();
+    const configEntries = [{ name: 'min.insync.replicas', value: '1' }];
+    console.log('service', process.pid);
+    admin.createTopics({ topics: [{ topic: 'orders', replicationFactor: 1, configEntries }] }).then(() => { ${producer} });`;
+    const project = 'cluster: { brokerIds: [7] }\ntopics: { parcels: { replicaAssignment: [[7]] } }';
+    const { child, seen, ended, isClean } = drillFile(project, { shop: creator, broken: 'process.exit(1)' });
+    await eventually('the service is watched', () => seen.stderr.includes('Watching'));
+    await eventually('the first failure begins', () => seen.stderr.includes('This is failure 1'));
+    child.kill('SIGTERM');
+    const { stdout, stderr } = await ended;
+    expect(JSON.parse(stdout)).toMatchObject({ problem: 'The drill was stopped.', grownFrom: 1 });
+    expect([isAlive(Number(/service (\d+)/.exec(stderr)?.[1])), isClean()]).toEqual([false, true]);
+  },
+);
+
+test('a weak topic on three brokers is refused with the line to change', async () => {
+  const { code, stdout } = await drillFile('topics:\n  orders:\n    replicationFactor: 1', { shop: producer }).ended;
+  expect(code).toBe(3);
+  expect(JSON.parse(stdout)).toMatchObject({
+    problem: expect.stringMatching(
+      /^orders cannot take writes.*highwater\.yaml.*3.*set replicationFactor of orders to 3\.$/,
+    ),
+    failures: [],
+  });
 });
 
 test.skipIf(isWindows)('a launcher may exit and leave its service, and a signal ends both without a pass', async () => {
@@ -53,10 +110,10 @@ test.skipIf(isWindows)('a launcher may exit and leave its service, and a signal 
   expect([isAlive(Number(/service (\d+)/.exec(stderr)?.[1])), isClean()]).toEqual([false, true]);
 });
 
-test('an option of a temporary cluster needs a command', async () => {
-  const { code, stderr } = await startCommand(['drill', 'services', '--file', 'highwater.yaml']).ended;
+test('an option of a temporary cluster needs a file or a command', async () => {
+  const { code, stderr } = await startCommand(['drill', 'services', '--brokers', '4']).ended;
   expect(code).toBe(2);
-  expect(stderr).toContain('--file sets up a temporary cluster, so it needs a command');
+  expect(stderr).toContain('--brokers sets up a temporary cluster, so it needs --file');
 });
 
 test('a kill by hand warns of the drill, and ends it with that reason', async () => {

@@ -2,6 +2,7 @@
 
 import type { Producer } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
+import { connectToRunningCluster } from '../../app/cli/running.ts';
 import { createTemporaryDirectory, TestCluster, runHighwaterCli } from '../support/cluster.ts';
 import { createKafkaJsClient, readAllRecords, startRetryingProducer } from '../support/kafkajs.ts';
 
@@ -63,6 +64,33 @@ test(
     expect(records.map(({ value }) => value).sort()).toEqual(written.sort());
   },
 );
+
+test('growing for a drill keeps the records, and overrides the low settings of the user', async () => {
+  const low = ['min.insync.replicas=1', 'offsets.topic.replication.factor=1', 'offsets.topic.num.partitions=3'];
+  const configs = low.flatMap((each) => ['--config', each]);
+  const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--offsets-topic', ...configs);
+  onTestFinished(async () => void (await cluster.down()));
+  const kafka = createKafkaJsClient(cluster.ready.bootstrap);
+  const connection = await connectToRunningCluster(cluster.ready.dataDir);
+  onTestFinished(() => connection.close());
+  const topic = { topic: 'orders', partitions: 2, replicationFactor: 1, configs: { 'min.insync.replicas': '1' } };
+  await connection.request('topic.create', topic);
+  const producer = await startRetryingProducer(kafka);
+  await producer.send({ topic: 'orders', messages: [{ value: 'kept' }] });
+  await producer.disconnect();
+  expect(await connection.request('serviceDrill.plan', {})).toMatchObject({ canGrow: true });
+
+  await connection.request('broker.grow', {});
+  await cluster.until(
+    'every partition has three replicas and a minimum ISR of 2',
+    ({ partitions }) => partitions.length === 5 && partitions.every(({ isr }) => isr.length === 3),
+  );
+  await expect.poll(async () => (await connection.request('serviceDrill.plan', {})).obstacles).toEqual([]);
+  const readMinimums = async () =>
+    (await connection.request('cluster.snapshot', {})).view.partitions.map(({ inSyncMin }) => inSyncMin);
+  await expect.poll(readMinimums).toEqual([2, 2, 2, 2, 2]);
+  expect((await readAllRecords(kafka, 'orders')).map(({ value }) => value)).toEqual(['kept']);
+});
 
 test('broker add reports that no replica moved to a broker without a rack', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--racks', 'a', '--topic', 'orders:4');

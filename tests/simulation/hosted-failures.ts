@@ -23,6 +23,7 @@ export function hostSimulatedFailures(cluster: SimulatedCluster) {
     runs,
     jobs: new JobRunner(),
     listDeclared: () => [],
+    raiseTopics: () => Promise.reject(new Error('a simulated cluster is never grown')),
     push: () => undefined,
     handlers: () => actions,
   });

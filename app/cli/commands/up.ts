@@ -44,9 +44,15 @@ import { formatExternalListenerLines } from '../output/external.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 import { guardThrottles } from '../throttle-guard.ts';
 import { listPortNotes } from '../port-notes.ts';
+import { growProjectArgument } from '../run/cluster-process.ts';
+import type { Project } from '../../../main/project/project.ts';
 
 export function run(args: string[]): Promise<number> {
-  return withJsonErrorReporting(args, () => runCluster(parseArguments(args, commands.up)));
+  const grows = args[0] === growProjectArgument;
+  return withJsonErrorReporting(args, async () => {
+    const parsed = parseArguments(args.slice(grows ? 1 : 0), commands.up);
+    return runCluster(parsed, grows ? (await import('../../../main/project/grow-project.ts')).growProject : undefined);
+  });
 }
 
 /**
@@ -73,12 +79,13 @@ export function createShutdownSignal(parsed: ArgumentsOf<'up'>): ReturnType<type
   return end;
 }
 
-async function runCluster(parsed: ArgumentsOf<'up'>): Promise<number> {
+async function runCluster(parsed: ArgumentsOf<'up'>, adaptProject: PrepareOptions['adaptProject']): Promise<number> {
   const asJson = parsed.values.json === true;
   const end = createShutdownSignal(parsed);
   const { engine, workspaces } = await prepareClusters(prepareApp, parsed, {
     defaults: { onServiceLine: createServicePrinter() },
     confirmCuts: confirmCutsOnTerminal(createStdioConsole()),
+    adaptProject,
   });
   let ui: UiServer | null = null;
   try {
@@ -123,19 +130,20 @@ type PrepareOptions = {
   /** The options that depend on the command. */
   readonly defaults?: Pick<EngineOptions, 'prefersQuickRejoin' | 'onServiceLine'>;
   readonly confirmCuts?: (cuts: string) => Promise<boolean>;
+  readonly adaptProject?: ((project: Project) => Project) | undefined;
 };
 
 /** Prepares the cluster that the command line describes, and creates the manager of all the app's clusters. */
 export async function prepareClusters<App extends OpenedApp>(
   open: (options: AppOptions) => Promise<App>,
   parsed: ArgumentsOf<'up'>,
-  { portOption = '--port', defaults, confirmCuts }: PrepareOptions,
+  { portOption = '--port', defaults, confirmCuts, adaptProject }: PrepareOptions,
 ): Promise<App> {
   rejectCombinedOptions(parsed, 'services', 'no-services');
   if (parsed.values.services === true && parsed.values.file === undefined)
     throw new UsageError('--services needs --file, with the project file that declares them');
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
-  const given = await parseEngineOptions(parsed, resolveDataDir(parsed), confirm, confirmCuts);
+  const given = await parseEngineOptions(parsed, resolveDataDir(parsed), confirm, confirmCuts, adaptProject);
   const engine = { ...given, ...defaults, brokerScript };
   const isRootEphemeral = engine.ephemeral === true;
   // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created

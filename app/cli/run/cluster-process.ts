@@ -20,6 +20,9 @@ export type ClusterProcess = {
   stop(): Promise<number>;
 };
 
+/** As the first argument of `up`, it gives the project three brokers. Only a drill passes it, so it is no public option. */
+export const growProjectArgument = '--grow-project-for-drill';
+
 export function startClusterProcess(upArguments: readonly string[]): ClusterProcess {
   const child = spawnCommand([process.execPath, cliScript, 'up', ...upArguments, '--json', '--with-stdin'], {
     env: { ...process.env, HIGHWATER_DATA: undefined, ELECTRON_RUN_AS_NODE: '1' },

@@ -1,4 +1,4 @@
-// Provides the cluster of `highwater run` and of `highwater drill services -- COMMAND`, and removes it afterwards.
+// Provides the cluster of `highwater run` and of a temporary `highwater drill services`, and removes it afterwards.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { createStdioConsole } from '../console.ts';
 import { pairsOption, rejectCombinedOptions, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
 import { quotePath } from '../output/quote-path.ts';
 import { watchParentExit } from '../parent-watch.ts';
-import { startClusterProcess, type ReadyCluster } from './cluster-process.ts';
+import { growProjectArgument, startClusterProcess, type ReadyCluster } from './cluster-process.ts';
 import { bindCommandToCluster, type UserCommand } from './environment.ts';
 
 export type CommandSetting = ReturnType<typeof bindCommandToCluster> & {
@@ -28,13 +28,17 @@ export async function withTemporaryCluster<Result>(
   parsed: ArgumentsOf<'run'>,
   command: readonly string[],
   use: (setting: CommandSetting) => Promise<Result>,
+  { growsProject = false } = {},
 ): Promise<{ readonly result: Result } | { readonly exitCode: number }> {
   rejectCombinedOptions(parsed, 'keep', 'ephemeral');
   const user = { command, env: pairsOption('env', parsed.values.env) };
   await confirmStart(parsed);
   const parentExit = new AbortController();
   if (parsed.values['with-parent'] === true) watchParentExit(() => parentExit.abort());
-  const clusterProcess = startClusterProcess(listUpArguments(parsed, user));
+  const clusterProcess = startClusterProcess([
+    ...(growsProject ? [growProjectArgument] : []),
+    ...listUpArguments(parsed, user),
+  ]);
   const cluster = await clusterProcess.ready;
   if (cluster === null || parentExit.signal.aborted) return { exitCode: (await clusterProcess.stop()) || 1 };
   const ports = new FreePortAllocator(nodeRuntime());

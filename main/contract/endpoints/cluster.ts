@@ -41,6 +41,11 @@ export const clusterEndpointInputs = {
   'broker.replicationPlan': emptyInput,
   /** Carries out that plan. It is refused if the plan now has a topic of the user's that `topicIds` lacks. */
   'broker.replicate': v.object({ topicIds: v.array(v.string()), waitsForMoves }),
+  /**
+   * Adds brokers until there are three, and raises every topic and the defaults to three replicas and a minimum ISR of 2,
+   * also where the user has chosen less. It responds when all of that is done.
+   */
+  'broker.grow': emptyInput,
   /** Cancels the reassignments that were started for adding or removing a broker. */
   'broker.cancelMoves': emptyInput,
   /**
@@ -82,6 +87,7 @@ export type ClusterEndpointOutputs = {
   'broker.remove': null;
   'broker.replicationPlan': ReplicationPlan | null;
   'broker.replicate': null;
+  'broker.grow': null;
   'broker.cancelMoves': null;
   'cluster.enableRegistry': null;
   'topic.create': { readonly topicId: string };

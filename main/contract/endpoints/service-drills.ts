@@ -5,10 +5,12 @@ import type { ComparedDrill, ServiceDrill, ServiceDrillPlan } from '../service-d
 
 const names = v.pipe(v.array(v.pipe(v.string(), v.maxLength(1000))), v.maxLength(1000));
 const drillId = v.pipe(v.string(), v.regex(/^services\.\d+$/));
+/** The number of brokers that the project of a temporary cluster has. The drill then raises any topic with too few replicas. */
+const grownFrom = v.optional(v.picklist([1, 2]));
 
 export const serviceDrillEndpointInputs = {
   /** Describes the drill that would run now. With `names`, it covers only those services. */
-  'serviceDrill.plan': v.object({ names: v.optional(names), repeats: v.optional(drillId) }),
+  'serviceDrill.plan': v.object({ names: v.optional(names), repeats: v.optional(drillId), grownFrom }),
   /** Starts a drill, which reports on the channel `serviceDrill.progress`. */
   'serviceDrill.start': v.object({
     names: v.optional(names),
@@ -20,6 +22,7 @@ export const serviceDrillEndpointInputs = {
     repeats: v.optional(drillId),
     /** The services whose risk of a loss the user has confirmed. If another one is now at risk, the drill does not start. */
     confirmed: v.optional(names),
+    grownFrom,
   }),
   /** Ends the drill, and responds when its failure has been repaired. */
   'serviceDrill.stop': v.object({}),

@@ -190,6 +190,7 @@ export class Engine implements LocalOrExternalCluster {
       directory,
       publisher: this.#publisher,
       runs: this.#failures,
+      raiseTopics: async () => this.#fleet.handlers()['broker.grow']({}),
       listDeclared: () => this.declaredServices.list(),
       push: (drill) => this.#pushes.push('serviceDrill.progress', drill),
       handlers: () => this.#unguardedApi().handlers,

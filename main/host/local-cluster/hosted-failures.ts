@@ -23,6 +23,7 @@ import type { ClusterViewPublisher } from './cluster-view-publisher.ts';
 import { endDrillFirst } from './end-drill-first.ts';
 
 type Options = Pick<FailureControl, 'handlers'> & {
+  readonly raiseTopics: () => Promise<unknown>;
   readonly runtime: Runtime;
   readonly jobs: JobRunner;
   readonly supervisor: Supervisor;
@@ -54,6 +55,7 @@ export function hostFailures(options: Options) {
   const drills = new ServiceDrillService({
     ...shared,
     archive: runs.serviceDrills,
+    raiseTopics: options.raiseTopics,
     restoreLeaders: () => supervisor.restorePreferredLeaders(),
     withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
     connections: supervisor.view.clients.services,

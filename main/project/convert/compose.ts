@@ -35,7 +35,11 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
   const unrelatedServiceNames: string[] = [];
   const topics = services.flatMap((service) => {
     const found = findComposeTopics(service);
-    if (found.length === 0 && isUnrelated(service)) unrelatedServiceNames.push(service.name);
+    if (found.length === 0 && mayCreateTopics(service))
+      service.skipAt()(
+        `service ${service.name}: it may create topics with a script, which is not read; add them to topics`,
+      );
+    else if (found.length === 0 && isUnrelated(service)) unrelatedServiceNames.push(service.name);
     else reportUnread(service, found.length > 0);
     return found;
   });
@@ -52,6 +56,11 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
   const cluster = brokers.length === 0 ? null : convertCluster(brokers, services);
   return { cluster, topics, serviceNames, unrelatedServiceNames };
 }
+
+/** A mounted or built-in script cannot be read, but the names of the service and of its command often reveal its job. */
+const mayCreateTopics = ({ role, name, script }: ComposeService): boolean =>
+  role === 'other' &&
+  /(?:create|make|init|setup)[-_]?(?:kafka[-_])?topics?\b|topics?[-_](?:init|setup|creat)/i.test(`${name} ${script}`);
 
 /** A service that extends another or has no image is not known to be unrelated, because it may be a broker. */
 const isUnrelated = ({ role, fields }: ComposeService): boolean =>

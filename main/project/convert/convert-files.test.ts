@@ -285,6 +285,15 @@ test('the controller services of a compose file become dedicated controllers', (
   expect(cluster).toMatchObject({ brokers: 1, controllers: 3 });
 });
 
+test('a service that creates topics with a mounted script is not listed as unrelated', () => {
+  const { skipped } = convert(`services:
+  kafka: { image: apache/kafka }
+  setup: { image: redpandadata/redpanda, entrypoint: make-topics, volumes: ['./make-topics.sh:/bin/make-topics'] }
+`);
+  expect(skipped).toContain('service setup: it may create topics with a script, which is not read');
+  expect(skipped).not.toContain('not a broker');
+});
+
 test('services that are unrelated to Kafka share the last note, unless they may be brokers', () => {
   const { skipped } = convert(`services:
   db: { image: postgres }

@@ -30,10 +30,10 @@ const selectByVerdict = (drill: ServiceDrill, verdict: ServiceVerdict): DrilledS
   sortServices(drill).filter((service) => judgeService(drill, service) === verdict);
 
 function describeWaiting(drill: ServiceDrill): DrillHeadline {
-  const isPresent = (name: string): boolean =>
-    drill.services.some((each) => each.name === name && each.presence !== 'absent');
+  const isSettled = (name: string): boolean =>
+    drill.services.some((each) => each.name === name && (each.presence !== 'absent' || each.hasGivenUp === true));
   const awaited = [...drill.criteria.names, ...(drill.repetition?.failures.flatMap(({ names }) => names) ?? [])];
-  const absent = [...new Set(awaited)].filter((name) => !isPresent(name));
+  const absent = [...new Set(awaited)].filter((name) => !isSettled(name));
   const starting = drill.services.filter(({ isStarting }) => isStarting);
   const limit = 'The drill waits for up to five minutes.';
   if (absent.length > 0) return { tone: 'muted', title: `Waiting for ${formatList(absent)}.`, detail: limit };
@@ -193,8 +193,15 @@ function describeResult(drill: ServiceDrill): DrillHeadline {
   return { tone: 'muted', title: 'No service was tested.', detail: joinSentences([reasons, isIdle && trafficAdvice]) };
 }
 
+const describeGrowth = ({ grownFrom }: ServiceDrill): string | false =>
+  grownFrom !== undefined &&
+  `The drill used three brokers instead of ${grownFrom === 1 ? 'one' : 'two'}, with three replicas and a minimum ISR of 2 for every topic.`;
+
 export function describeDrill(drill: ServiceDrill): DrillHeadline {
-  if (drill.phase === 'over') return describeResult(drill);
+  if (drill.phase === 'over') {
+    const result = describeResult(drill);
+    return { ...result, detail: joinSentences([result.detail, describeGrowth(drill)]) };
+  }
   return drill.phase === 'waiting' ? describeWaiting(drill) : describeProgress(drill);
 }
 

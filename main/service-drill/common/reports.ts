@@ -1,5 +1,6 @@
 // Renders a drill of the user's services as JSON, as JUnit XML and as a page. No report holds the content of a record.
 
+import type { DeclaredService } from '../../contract/declared-services.ts';
 import type { ComparedDrill, DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
 import { none, type Interval } from '../../core/interval.ts';
 import { formatBrokerEngine } from '../../core/settings/broker-engine.ts';
@@ -72,6 +73,7 @@ export function summarizeDrill(drill: ServiceDrill) {
     elapsedMs,
     profile,
     engine,
+    grownFrom: drill.grownFrom ?? null,
   };
 }
 
@@ -164,16 +166,30 @@ export function renderReport(compared: ComparedDrill, form: 'html' | 'json' | 'j
   return { fileName: `${drill.drillId}.json`, text: `${JSON.stringify(summarizeDrill(drill), null, 1)}\n` };
 }
 
+/** Whether the project file starts every service that the drill tested, so that CI needs no command for that. */
+export const isStartedByFile = (drill: ServiceDrill, declared: readonly DeclaredService[]): boolean =>
+  declared.some(({ isTraffic }) => !isTraffic) &&
+  drill.services.filter(isTested).every((service) => declared.some(({ name }) => name === service.name));
+
 /** Returns the command that repeats a drill in CI. `file` is the path of the project file, if the cluster has one. */
-export function formatCiCommand(drill: ServiceDrill, file: string | null): string {
+export function formatCiCommand(
+  drill: ServiceDrill,
+  file: string | null,
+  declared: readonly DeclaredService[],
+): string {
   const services = drill.services.filter(isTested);
   const unchecked = services.filter(({ name }) => drill.criteria.unchecked.includes(name));
+  const needsCommand = file === null || !isStartedByFile(drill, declared);
+  const judged = declared.filter(({ isTraffic }) => !isTraffic);
+  const named = needsCommand || services.length < judged.length ? services : [];
   return [
     'highwater drill services',
     ...(file === null ? [] : [formatOption('--file', file)]),
     ...(file === null && drill.profile === 'kafka' ? ['--profile kafka'] : []),
-    ...services.map(({ name }) => formatOption('--service', name)),
+    ...(needsCommand && file !== null && declared.length > 0 ? ['--services'] : []),
+    ...named.map(({ name }) => formatOption('--service', name)),
     ...unchecked.map(({ name }) => formatOption('--unchecked', name)),
-    '--junit drill.xml -- ./start.sh',
+    '--junit drill.xml',
+    ...(needsCommand ? ['-- ./start.sh'] : []),
   ].join(' ');
 }

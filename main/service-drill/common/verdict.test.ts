@@ -137,7 +137,7 @@ test('a pass states what was left unchecked or only counted, and the command for
   expect(verdict).toBe('passed');
   expect(summary).not.toContain('survived');
   expect(summary).toContain('The results of shop were left unchecked. The results of billing were compared by count.');
-  expect(formatCiCommand(drill, null)).toContain('--service billing --unchecked shop');
+  expect(formatCiCommand(drill, null, [])).toContain('--service billing --unchecked shop');
 });
 
 test('a writer without a process may be half of a reader without one, unless that reader is left unchecked', () => {
@@ -291,7 +291,7 @@ test('the reports have each verdict and reason, and the name of a service stays 
   expect(html).toMatch(/>Failed<.*>Not tested</s);
   expect(junit).toContain('tests="9" failures="1" errors="0" skipped="4"');
   expect(junit).toContain('>Network cut: 1 lost. &lt;b&gt;$(x) lost 1 acknowledged record.</failure>');
-  expect(formatCiCommand(drill, 'highwater.yaml')).toBe(
+  expect(formatCiCommand(drill, 'highwater.yaml', [])).toBe(
     "highwater drill services --file highwater.yaml --service '<b>$(x)' --junit drill.xml -- ./start.sh",
   );
 });

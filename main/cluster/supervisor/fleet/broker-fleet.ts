@@ -3,7 +3,7 @@
 // directories and UnregisterBroker.
 
 import { errorMessage } from '../../../core/error-message.ts';
-import type { ClusterEndpointOutputs, ReplicationPlan } from '../../../contract/endpoints/cluster.ts';
+import type { ClusterEndpointOutputs } from '../../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../../contract/host.ts';
 import type { ClusterResizeProgress } from '../../../contract/views.ts';
 import type { BrokerWithRack, PartitionPlacement } from '../../../core/partitions/replica-spread.ts';
@@ -29,12 +29,18 @@ import {
   brokerDrainAttemptsMax,
   type ReplicaMoveCallbacks,
 } from './broker-replica-mover.ts';
-import { replicateCluster, requireConfirmedPlan } from './replicate-cluster.ts';
-import { readReplicationPlan } from './replication-plan.ts';
+import { nameAddedRack, raiseReplication } from './grow-cluster.ts';
+import {
+  replicateCluster,
+  requireConfirmedPlan,
+  requireRunningNodes,
+  type ReplicationContext,
+} from './replicate-cluster.ts';
+import { readReplicationPlan, resilientCount } from './replication-plan.ts';
 
 export type BrokerScalingEndpoint = Extract<
   keyof ClusterEndpointOutputs,
-  `broker.${'add' | 'remove' | 'replicationPlan' | 'replicate' | 'cancelMoves'}`
+  `broker.${'add' | 'remove' | 'replicationPlan' | 'replicate' | 'grow' | 'cancelMoves'}`
 >;
 
 const timeoutMs = 10_000;
@@ -120,9 +126,24 @@ export class BrokerFleet {
       'broker.replicate': async ({ topicIds, waitsForMoves = false }) => {
         const plan = await requireConfirmedPlan(this.#client, this.#supervisor, topicIds);
         if (plan === null) return null;
-        const replicated = this.#operate({ kind: 'replicate' }, (signal) => this.#replicate(plan, signal));
+        const replicated = this.#operate({ kind: 'replicate' }, (signal) =>
+          this.#replicate(signal, (context) => replicateCluster(plan, context)),
+        );
         if (waitsForMoves) await replicated;
         else replicated.catch(() => undefined);
+        return null;
+      },
+      'broker.grow': async () => {
+        requireRunningNodes(this.#supervisor);
+        while (this.#supervisor.topology.brokers.length < resilientCount) {
+          const { brokers } = this.#supervisor.topology;
+          const rack = nameAddedRack(brokers.map((each) => each.rack));
+          await this.#operate({ kind: 'addBroker', argument: brokers.length }, (signal) =>
+            this.#addBroker(rack, signal),
+          );
+        }
+        await this.#operate({ kind: 'replicate' }, (signal) => this.#replicate(signal, raiseReplication));
+        await this.#supervisor.restorePreferredLeaders();
         return null;
       },
       'broker.cancelMoves': () => {
@@ -153,13 +174,13 @@ export class BrokerFleet {
     }
   }
 
-  #replicate(plan: ReplicationPlan, signal: AbortSignal): Promise<void> {
+  #replicate(signal: AbortSignal, work: (context: ReplicationContext) => Promise<void>): Promise<void> {
     const { runtime, supervisor, onProcessChange } = this.#options;
     return this.#runWithProgress(
       signal,
       { brokerId: -1, isLeaving: false, replicationStage: 'replicas', isCancelled: false },
       (move) =>
-        replicateCluster(plan, {
+        work({
           client: this.#client,
           clock: runtime.clock,
           supervisor,

@@ -37,15 +37,19 @@ const topicsByMinimum: Readonly<Record<string, string>> = {
   'share.coordinator.state.topic.min.isr': '__share_group_state',
 };
 
+export function requireRunningNodes(supervisor: Supervisor): void {
+  const down = listNodes(supervisor.view.view()).find(({ process }) => process !== 'running');
+  if (down !== undefined)
+    throw new ClusterError('BROKER_NOT_AVAILABLE', `node ${down.id} is not running`, 'start it first');
+}
+
 /** Returns the present plan, or null if nothing is left to do. Throws ClusterError if it cannot be carried out as confirmed. */
 export async function requireConfirmedPlan(
   client: ClusterClient,
   supervisor: Supervisor,
   topicIds: readonly string[],
 ): Promise<ReplicationPlan | null> {
-  const down = listNodes(supervisor.view.view()).find(({ process }) => process !== 'running');
-  if (down !== undefined)
-    throw new ClusterError('BROKER_NOT_AVAILABLE', `node ${down.id} is not running`, 'start it first');
+  requireRunningNodes(supervisor);
   const plan = await readReplicationPlan(client, supervisor.topology);
   const unseen = plan?.topics.filter(({ topicId, isInternal }) => !isInternal && !topicIds.includes(topicId)) ?? [];
   if (unseen.length === 0) return plan;
@@ -78,7 +82,7 @@ export async function replicateCluster(plan: ReplicationPlan, context: Replicati
   );
 }
 
-function addReplicas(
+export function addReplicas(
   topics: ReplicationPlan['topics'],
   { mover, supervisor, ...callbacks }: ReplicationContext,
 ): Promise<void> {

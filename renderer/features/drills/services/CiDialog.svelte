@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
   import { formatList } from '../../../../main/core/text/format.ts';
-  import { formatCiCommand } from '../../../../main/service-drill/common/reports.ts';
+  import { formatCiCommand, isStartedByFile } from '../../../../main/service-drill/common/reports.ts';
   import { isTested } from '../../../../main/service-drill/common/verdict.ts';
   import { getPage } from '../../../state/context.ts';
   import CopyButton from '../../../ui/CopyButton.svelte';
@@ -10,10 +10,10 @@
   import DialogForm from '../../../ui/DialogForm.svelte';
 
   let { drill, open = $bindable() }: { drill: ServiceDrill; open: boolean } = $props();
-  const { router, workspaces } = getPage();
+  const { router, workspaces, services } = getPage();
   const project = $derived(workspaces.find(router.route.workspace)?.project);
   const file = $derived(project?.fileName ?? null);
-  const command = $derived(formatCiCommand(drill, file));
+  const command = $derived(formatCiCommand(drill, file, services.list));
   const untested = $derived(drill.services.filter((each) => !isTested(each)).map(({ name }) => name));
 </script>
 
@@ -22,10 +22,14 @@
     <p>This command drills the same services on a temporary cluster, and then stops them.</p>
     <pre class="mono">{command}</pre>
     <ul class="consequences">
-      <li>
-        Replace <code>./start.sh</code> with a command that starts your services and some traffic. It gets the cluster’s
-        address in <code>KAFKA_BOOTSTRAP_SERVERS</code>.
-      </li>
+      {#if file !== null && isStartedByFile(drill, services.list)}
+        <li>It starts the services and the traffic that <code>{file}</code> declares, without a question.</li>
+      {:else}
+        <li>
+          Replace <code>./start.sh</code> with a command that starts some traffic and your services, unless the project
+          file declares them. It gets the cluster’s address in <code>KAFKA_BOOTSTRAP_SERVERS</code>.
+        </li>
+      {/if}
       {#if file === null}
         <li>If your services need existing topics, add <code>--file highwater.yaml</code> with a project file.</li>
       {:else}<li>Run it in the folder of <code>{file}</code>.</li>{/if}

@@ -32,19 +32,41 @@
     }
     onstarted();
   }
+
+  let isGrowing = $state(false);
+  const offersGrowth = $derived(isGrowing || plan?.canGrow === true);
+
+  async function grow(): Promise<void> {
+    isGrowing = true;
+    try {
+      await cluster.bridge.request('broker.grow', {});
+    } finally {
+      await request.reload();
+      isGrowing = false;
+    }
+  }
 </script>
 
 <Dialog bind:open={() => true, onclose} title={repeats ? 'Repeat what failed?' : 'Drill your services?'} width={540}>
   <DialogForm
-    onsubmit={start}
+    onsubmit={offersGrowth ? grow : start}
     {onclose}
-    submit="Start the drill"
-    submitting="Starting…"
-    disabled={plan === null || plan.obstacles.length > 0}
+    submit={offersGrowth ? 'Grow to three brokers' : 'Start the drill'}
+    submitting={isGrowing ? 'Growing…' : 'Starting…'}
+    close={isGrowing ? 'Close' : 'Cancel'}
+    disabled={plan === null || (plan.obstacles.length > 0 && !offersGrowth)}
   >
     {#if request.refusal}<RefusalBox refusal={request.refusal} onretry={request.reload} />{/if}
     {#if plan === null}
       {#if request.refusal === null}<p>Looking for your services…</p>{/if}
+    {:else if offersGrowth}
+      <p>A drill takes one broker away at a time, so it needs three, with a replica of every partition on each.</p>
+      <ul class="consequences">
+        <li>The cluster gets three brokers, and keeps its records.</li>
+        <li>Every topic and the defaults get three replicas and a minimum ISR of 2, even where you have set less.</li>
+        <li>The brokers restart one at a time, and the new ones become voters. That cannot be undone.</li>
+      </ul>
+      {#if isGrowing}<p class="note" role="status">The cluster continues to grow if you close this dialog.</p>{/if}
     {:else if plan.obstacles.length > 0}
       {#each plan.obstacles as obstacle, index (index)}<FormWarning>{obstacle}</FormWarning>{/each}
     {:else}
