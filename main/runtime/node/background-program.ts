@@ -16,6 +16,7 @@ export function runInBackground(command: readonly string[], env: NodeJS.ProcessE
   const tree = new ProgramWatchdog().createProcessTree({ sharesProcessGroup: true });
   const child = spawnCommand(command, { stdio: ['ignore', 2, 2], env: { ...env, ...tree.env } });
   if (child.pid !== undefined) tree.adopt(child.pid);
+  child.once('exit', () => tree.recordExit());
   return {
     exited: once(child, 'exit').then((values) => {
       const [code, signal] = values as [number | null, NodeJS.Signals | null];

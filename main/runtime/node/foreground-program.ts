@@ -36,6 +36,7 @@ export async function runInForeground(
     if (child.pid !== undefined) tree.adopt(child.pid);
     abort.addEventListener('abort', () => child?.kill());
     const [code, signal] = (await once(child, 'exit')) as [number | null, NodeJS.Signals | null];
+    tree.recordExit();
     await endLeftovers(tree);
     return { code, signal };
   } finally {

@@ -88,6 +88,7 @@ class NodeProgram implements RunningProgram {
     this.#child = child;
     this.#processTree = family;
     if (child.pid !== undefined) family.adopt(child.pid);
+    child.once('exit', () => family.recordExit());
     for (const stream of [child.stdout, child.stderr]) {
       if (stream === null) continue;
       readLines(stream, lineLengthMax, (line) => {

@@ -37,8 +37,9 @@ for pid in $marked; do kill -s KILL "$pid"; done`;
  * The PowerShell script of the watchdog process. Windows has no process groups, so the script finds descendants by
  * their parent pid, which remains set after the parent has exited.
  *
- * The input line `PID START` registers a program. `PID START END` reports that the program has exited, and kills its
- * descendants. The start and end times guard against reused pids.
+ * The input line `PID START` registers a program. `PID START END` kills its descendants, where END is the time of its
+ * exit. `PID START END keep` only records that time. A process that was created later with this parent pid belongs to
+ * another program, which has reused the pid.
  */
 const windowsGuardian = `
 function Stop-Descendants($all, [long]$parent, [long]$from, [long]$until) {
@@ -52,13 +53,17 @@ function Stop-Descendants($all, [long]$parent, [long]$from, [long]$until) {
 }
 $running = @{}
 while ($null -ne ($line = [Console]::In.ReadLine())) {
-  $id, $from, $until = $line.Split(' ')
-  if (-not $until) { $running[$id] = $from; continue }
-  $running.Remove($id)
+  $id, $from, $until, $keeps = $line.Split(' ')
+  if (-not $until) { $running["$id $from"] = [long]::MaxValue; continue }
+  if ($keeps) { $running["$id $from"] = $until; continue }
+  $running.Remove("$id $from")
   Stop-Descendants (Get-CimInstance Win32_Process) $id $from $until
 }
 $all = Get-CimInstance Win32_Process
-foreach ($id in $running.Keys) { Stop-Descendants $all $id $running[$id] ([long]::MaxValue) }`;
+foreach ($key in $running.Keys) {
+  $id, $from = $key.Split(' ')
+  Stop-Descendants $all $id $from $running[$key]
+}`;
 
 const isWindows = process.platform === 'win32';
 const needsPs = !isWindows && process.platform !== 'linux';
@@ -72,6 +77,8 @@ export type ProgramProcessTree = {
    * dies.
    */
   adopt(pid: number): void;
+  /** Must be called in the program's `exit` event if `release` follows later, because its pid can be reused from then on. */
+  recordExit(): void;
   /**
    * Signals every process whose environment contains this run's `HIGHWATER_RUN_…` variable, even one that has left the
    * process group, and returns their number. Does nothing on Windows.
@@ -110,6 +117,7 @@ export class ProgramWatchdog {
         : null;
     const startMs = Date.now();
     let leader: number | null = null;
+    let exitMs: number | null = null;
     const marker = `${this.#variable}=${value}`;
     const listMarked = () =>
       needsPs ? selectLeftovers(listProcessesWithPs(), marker, sharing) : findMarked(marker, older);
@@ -120,10 +128,15 @@ export class ProgramWatchdog {
         this.#running.add(pid);
         this.#report(`${pid} ${startMs}`);
       },
+      recordExit: () => {
+        exitMs ??= Date.now();
+        if (leader !== null && this.#running.has(leader)) this.#report(`${leader} ${startMs} ${exitMs} keep`);
+      },
       signalMarked: (name) => listMarked().filter((pid) => signalProcess(pid, name)).length,
       listMarked,
       release: () => {
-        if (leader !== null && this.#running.delete(leader)) this.#report(`${leader} ${startMs} ${Date.now()}`);
+        if (leader !== null && this.#running.delete(leader))
+          this.#report(`${leader} ${startMs} ${exitMs ?? Date.now()}`);
         if (this.#running.size > 0) return;
         this.#process?.stdin?.end();
         this.#process = null;
