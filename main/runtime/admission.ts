@@ -15,6 +15,9 @@ export const isContainerHostName = (host: string): boolean =>
     host,
   );
 
+/** Whether every machine resolves this name to itself (RFC 6761). */
+export const isLoopbackName = (host: string): boolean => /(?:^|\.)localhost\.?$/i.test(host);
+
 const withoutMapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, '');
 
 function sharesPrefix(first: string, second: string, prefixLength: number): boolean {

@@ -4,7 +4,6 @@
 // Disk reads and writes are synchronous. A write to the page cache takes only 16 µs, whereas asynchronous writes cost
 // twice the CPU and can be reordered.
 
-import type { InterfaceAddress } from './admission.ts';
 import type { ClientTlsSettings, ClientTlsContext, ServerTlsSettings, TlsContext, TlsPeer } from './tls.ts';
 
 export type Timer = { cancel(): void };
@@ -279,8 +278,6 @@ export type Network = {
    */
   listen(options: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener>;
   connect(options: SocketConnectOptions): Promise<Connection>;
-  /** Absent if the network is not that of a real machine. */
-  listInterfaceAddresses?(): readonly InterfaceAddress[];
   /** Validates the key, certificates and ciphers, and builds a context for `listen`. Throws TlsError. */
   tlsContext(tls: ServerTlsSettings): TlsContext;
   /** Like `tlsContext`, but for outgoing connections. */

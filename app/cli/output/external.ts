@@ -2,15 +2,17 @@
 
 import { requiresLogin } from '../../../main/cluster/security/secured-access.ts';
 import { externalBootstrapServers, type Topology } from '../../../main/cluster/supervisor/topology.ts';
-import { isContainerHostName } from '../../../main/runtime/admission.ts';
+import { isContainerHostName, isLoopbackName } from '../../../main/runtime/admission.ts';
 
 export function formatExternalListenerLines(topology: Topology): string[] {
   const bootstrap = externalBootstrapServers(topology);
   if (bootstrap === null) return [];
   const { advertise = '', ownAddress, secured } = topology;
-  const peers = isContainerHostName(advertise)
-    ? 'this machine and its containers'
-    : `every machine that can reach ${advertise === ownAddress ? 'that address' : 'this one'}`;
+  const peers = isLoopbackName(advertise)
+    ? 'this machine only'
+    : isContainerHostName(advertise)
+      ? 'this machine and its containers'
+      : `every machine that can reach ${advertise === ownAddress ? 'that address' : 'this one'}`;
   return [
     `  external   ${bootstrap}`,
     ...(requiresLogin(secured) ? [] : [`             open to ${peers}; --user NAME:PASSWORD requires a login`]),

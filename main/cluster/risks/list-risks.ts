@@ -1,6 +1,7 @@
 // Lists what a project file, an exported cluster or a drill can do outside its cluster. Such a file may come from
 // another person, so the user sees this list before it takes effect. The module does no I/O.
 
+import { isLoopbackName } from '../../runtime/admission.ts';
 import { describeRoute } from '../../contract/connection-route.ts';
 import { usesTls, type ExternalSettings } from '../../contract/connection-views.ts';
 import { parseBrokerEngine } from '../../core/settings/broker-engine.ts';
@@ -50,7 +51,7 @@ export function listRisks(sources: RiskSources, resolvePath: PathResolver = (pat
     }),
     ...(connection === undefined ? [] : [...listLoginRisks(connection), ...listRouteRisks(connection)]),
   ];
-  if (sources.advertise !== undefined) {
+  if (sources.advertise !== undefined && !isLoopbackName(sources.advertise)) {
     const text = `the brokers listen on all network interfaces, so other machines can connect to ${sources.advertise}`;
     risks.push({ kind: 'network', setting: ['advertise'], text });
   }

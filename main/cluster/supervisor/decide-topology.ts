@@ -2,10 +2,10 @@
 
 import { decideControllerIds } from './dedicated-controllers.ts';
 import { randomUuid } from '../../wire/protocol/uuid.ts';
-import type { Random, Runtime } from '../../runtime/runtime.ts';
+import { NetworkError, type Network, type Random, type Runtime } from '../../runtime/runtime.ts';
 import type { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { isOwnAddress } from '../../runtime/admission.ts';
+import { isIpAddress } from '../../core/text/ip-address.ts';
 import { requiresLogin, type SecuredAccess } from '../security/secured-access.ts';
 import type { FreePortAllocator } from './free-ports.ts';
 import {
@@ -56,7 +56,7 @@ export async function decideTopology(
   });
   const definition: ClusterDefinition = { ...resolved, controllers: controllerIds.length, secured };
   const advertise = options.advertise ?? definition.savedAddress;
-  const ownAddress = decideOwnAddress(runtime, advertise, stored);
+  const ownAddress = await decideOwnAddress(runtime, advertise, stored);
   const picksFree = options.port === 0 || keepsPickedPorts;
   const localBrokers =
     secured === undefined ? plainBrokers : await assignSecuredPorts(portSources, plainBrokers, picksFree);
@@ -76,15 +76,30 @@ export async function decideTopology(
  * Returns the topology's `ownAddress`. Throws if the machine has lost the advertised address, as a laptop does in another
  * network. The address would otherwise pass for a forwarded one, and open the port to that whole network.
  */
-function decideOwnAddress({ network }: Runtime, advertise: string | undefined, stored: Topology | null) {
+async function decideOwnAddress({ network }: Runtime, advertise: string | undefined, stored: Topology | null) {
   if (advertise === undefined) return stored?.ownAddress;
-  if (isOwnAddress(advertise, network.listInterfaceAddresses?.() ?? [])) return advertise;
+  if (isIpAddress(advertise) && !(await isForeignAddress(network, advertise))) return advertise;
   if (advertise !== stored?.ownAddress) return undefined;
   throw new ClusterError(
     'ADDRESS_GONE',
     `the advertised address ${advertise} is no longer an address of this machine`,
     'give its current address with --advertise, or change "Address for other machines" in the cluster’s settings',
   );
+}
+
+/**
+ * Tries to bind the address, because the list of interfaces omits those without a carrier, such as Docker's idle bridge.
+ * Any other failure counts as the machine's own address, so that it can never open all interfaces.
+ */
+async function isForeignAddress(network: Network, host: string): Promise<boolean> {
+  try {
+    await (await network.listen({ host, port: 0 }, (each) => each.destroy())).close();
+    return false;
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    const { cause } = error;
+    return cause instanceof Error && 'code' in cause && cause.code === 'EADDRNOTAVAIL';
+  }
 }
 
 export function decideAccess(random: Random, secured: SecuredAccess | undefined): SecuredAccess | undefined {

@@ -1,5 +1,6 @@
 // A cluster's topology: its brokers with their ports and racks, and the Kafka properties that each starts with.
 
+import { isLoopbackName } from '../../runtime/admission.ts';
 import { listNodes } from '../../core/nodes.ts';
 import type { PeerBrokerPorts } from '../../runtime/faulty/broker-faults.ts';
 import {
@@ -286,9 +287,10 @@ function externalListener(
   };
 }
 
-/** Returns the bind address of the remote clients' listener. A name or a forwarded address can lead to any interface. */
+/** Returns the bind address of the remote clients' listener. Most names and forwarded addresses can lead to any interface. */
 export function externalBindAddress(advertise: string, ownAddress: string | undefined): string {
   if (advertise === ownAddress) return advertise;
+  if (isLoopbackName(advertise)) return '127.0.0.1';
   return advertise.includes(':') ? '::' : '0.0.0.0';
 }
 

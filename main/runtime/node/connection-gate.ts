@@ -22,7 +22,7 @@ const waitingMax = 4096;
 /** A table is not read atomically, so one reading can miss a row. */
 const socketTableReadsMax = 3;
 
-export function listInterfaceAddresses(): InterfaceAddress[] {
+function listInterfaceAddresses(): InterfaceAddress[] {
   try {
     return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
       addresses.map(({ address, cidr }) => ({ name, address, prefixLength: Number(cidr?.split('/')[1] ?? 128) })),

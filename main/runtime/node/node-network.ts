@@ -7,7 +7,7 @@ import { NetworkError } from '../runtime.ts';
 import type { AdmissionRules } from '../admission.ts';
 import type { TlsContext } from '../tls.ts';
 import { buildPerAddressTimeoutOptions } from './address-attempts.ts';
-import { checkAdmission, listInterfaceAddresses } from './connection-gate.ts';
+import { checkAdmission } from './connection-gate.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { NodeConnection, writeBufferBytesMax } from './node-connection.ts';
 import { TlsAcceptor } from './node-tls.ts';
@@ -137,7 +137,6 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
       if (!(tls instanceof NodeClientTlsContext)) throw new TypeError('the TLS context belongs to another network');
       return connectOverTls(connectOptions, tls, onReceive);
     },
-    listInterfaceAddresses,
     tlsContext: (tls) => new NodeTlsContext(tls),
     clientTlsContext: (tls) => new NodeClientTlsContext(tls),
   };
