@@ -4,11 +4,11 @@ import { drillEndWarning } from '../../main/contract/broker-actions.ts';
 import type { ArgumentsOf } from './command-table.ts';
 import { confirmChange, createStdioConsole } from './console.ts';
 import { sendRequestToRunningCluster } from './running.ts';
-import { selectLocalDataDir } from './target/select-target.ts';
+import { selectDataDirOfFolder } from './target/project-cluster.ts';
 
 /** Throws UsageError if the user declines. Without a terminal, the command warns and continues. */
 export async function confirmDrillEnd(parsed: ArgumentsOf<'broker'> | ArgumentsOf<'fault'>): Promise<void> {
-  const dataDir = selectLocalDataDir(parsed);
+  const dataDir = selectDataDirOfFolder(parsed);
   const [latest] = await sendRequestToRunningCluster(dataDir, 'serviceDrill.list', {});
   if (latest === undefined || latest.phase === 'over') return;
   const preview = { text: drillEndWarning, json: {}, question: 'End the drill?', continuesInScripts: true };

@@ -16,7 +16,7 @@ export async function openAppWithPortPrompt(
   const opened = await openApp(options);
   const error = opened.failure;
   if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN' || !startsCluster(opened)) return opened;
-  const port = await findFreePortRange(nodeRuntime().network, brokersMax, new Set());
+  const port = await findFreePortRange(nodeRuntime().network, brokersMax, opened.workspaces.listPorts());
   await app.whenReady();
   const { response } = await dialog.showMessageBox({
     type: 'question',

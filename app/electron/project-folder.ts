@@ -6,6 +6,7 @@ import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { formatList, plural } from '../../main/core/text/format.ts';
 import { convertFilesToProjectFile } from '../../main/project/convert/convert-files.ts';
 import { renderConvertedProject } from '../../main/project/convert/project-text.ts';
+import { findProjectFile } from '../../main/project/find-project-file.ts';
 import { loadProject } from '../../main/project/load-project.ts';
 import { readTextFile } from '../../main/project/read-project.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
@@ -23,8 +24,8 @@ export async function findOrConvertProjectFile(
   confirm: (question: ConversionQuestion) => Promise<boolean>,
 ): Promise<string | null> {
   const find = (names: readonly string[]) => names.find((name) => existsSync(join(folder, name)));
-  const existing = find(['highwater.yaml', 'highwater.yml']);
-  if (existing !== undefined) return join(folder, existing);
+  const existing = findProjectFile(folder);
+  if (existing !== null) return existing;
   const compose = find(composeNames);
   if (compose === undefined) {
     const message = `${folder} has no highwater.yaml and no Compose file`;

@@ -21,6 +21,7 @@ import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import type { AppApi } from '../../main/contract/host.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import { describeRunningJobs, type WorkspaceView } from '../../main/contract/workspace-views.ts';
+import type { ConfirmTakeover } from '../../main/host/workspaces/open-project.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { decodeTextFile } from '../../main/serde/file-text.ts';
 import { drillFileCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
@@ -300,7 +301,7 @@ export class DesktopIntegration {
       const file = isFolder ? await findOrConvertProjectFile(path, confirmConversion) : path;
       if (file === null) return;
       this.#lastFileDirectory = dirname(resolve(file));
-      const id = await this.#workspaces.openProject(file);
+      const id = await this.#workspaces.openProject(file, confirmTakeover);
       // The cluster's own screen shows why a start failed.
       this.#windows.showInCurrent(id);
       await Promise.allSettled([this.#api.handlers['workspaces.start']({ id })]);
@@ -361,6 +362,14 @@ export class DesktopIntegration {
 async function confirmConversion(question: ConversionQuestion): Promise<boolean> {
   const buttons = ['Write highwater.yaml', 'Cancel'];
   return (await showMessage({ type: 'question', ...question, buttons, defaultId: 0, cancelId: 1 })).response === 0;
+}
+
+async function confirmTakeover({ name, file }: Parameters<ConfirmTakeover>[0]): Promise<boolean> {
+  const message = `Use the existing cluster ${name} for this project?`;
+  const origin = file === undefined ? 'It has no project folder.' : `It belongs to ${file}, which is missing now.`;
+  const detail = `${origin} If you use it, it keeps its records and follows this project from now on.`;
+  const buttons = ['Create a new cluster', `Use ${name}`];
+  return (await showMessage({ type: 'question', message, detail, buttons, defaultId: 0, cancelId: 0 })).response === 1;
 }
 
 /** An installed app carries the manual beside its archive. Otherwise, the manual is in the checkout. */

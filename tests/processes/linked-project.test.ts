@@ -74,6 +74,15 @@ describe('a linked project', { timeout: 120_000 }, () => {
     expect(await app.openProject(join(temporary.path, 'highwater.yaml'))).toBe('shop-2');
   });
 
+  test('takes the cluster of a missing file with the same name only if the user agrees', async () => {
+    const [first = '', second = '', moved = ''] = ['a', 'b', 'c'].map((name) => join(temporary.path, `${name}.yaml`));
+    for (const each of [first, second, moved]) writeFileSync(each, 'name: bank\n');
+    expect(await app.openProject(first)).toBe('bank');
+    renameSync(first, `${first}.away`);
+    expect(await app.openProject(second, async () => false)).toBe('bank-2');
+    expect(await app.openProject(moved, async ({ name }) => name === 'bank')).toBe('bank');
+  });
+
   test('is previewed after a change, and applied only on request, without deleting a topic', async () => {
     writeProject(`${orders}, refunds: {}`);
     const changes = await waitForChanges('refunds');

@@ -1,6 +1,7 @@
 // `highwater preset list|show|measure`: the built-in, saved and project presets. None of them needs a running cluster.
 
 import { existsSync } from 'node:fs';
+import { findProjectFile } from '../../../main/project/find-project-file.ts';
 import { basename } from 'node:path';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
@@ -28,7 +29,7 @@ function openCatalog(parsed: Arguments) {
   const { disk } = nodeRuntime();
   const { dataDir } = selectTarget({ positionals: [], values: pickCluster(parsed) });
   const catalog = new PresetCatalog(dataDir === undefined ? null : new ClusterDirectory(dataDir, disk));
-  const path = parsed.values.file ?? ['highwater.yaml'].find((each) => existsSync(each));
+  const path = parsed.values.file ?? findProjectFile(process.cwd()) ?? undefined;
   const project =
     path === undefined ? undefined : (parseProjectFile(readTextFile(disk, path), path).file.presets ?? {});
   return { list: () => catalog.list(project), find: (name: string) => catalog.find(name, project) };

@@ -12,7 +12,7 @@ import {
   sendOperationToRunningCluster,
   sendRequestToRunningCluster,
 } from '../running.ts';
-import { selectLocalDataDir } from '../target/select-target.ts';
+import { selectDataDirOfFolder } from '../target/project-cluster.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { confirmDrillEnd } from '../confirm-drill-end.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -55,7 +55,7 @@ export async function run(args: string[]): Promise<number> {
   const ids = await selectBrokers(verb, parsed);
   await confirmDrillEnd(parsed);
   if (verb === 'start') return start(ids, parsed);
-  await actOnBrokers(verb, ids, selectLocalDataDir(parsed), parsed.values.json === true);
+  await actOnBrokers(verb, ids, selectDataDirOfFolder(parsed), parsed.values.json === true);
   return 0;
 }
 
@@ -70,7 +70,7 @@ async function selectBrokers(verb: Verb, parsed: ArgumentsOf<'broker'>): Promise
       `broker ${verb} needs ${verb === 'start' ? 'the ids of one or more brokers' : 'the id of one broker'}`,
     );
   }
-  const { brokers } = await fetchRunningClusterView(selectLocalDataDir(parsed));
+  const { brokers } = await fetchRunningClusterView(selectDataDirOfFolder(parsed));
   const ids = listBrokerIdsInRack(brokers, rack);
   if (ids.length > 0) return ids;
   const racks = [...new Set(brokers.flatMap((broker) => broker.rack ?? []))];
@@ -124,7 +124,7 @@ function throwLast(errors: readonly unknown[]): void {
 }
 
 async function start(ids: readonly number[], parsed: ArgumentsOf<'broker'>): Promise<number> {
-  const dataDir = selectLocalDataDir(parsed);
+  const dataDir = selectDataDirOfFolder(parsed);
   const { startedIds, errors, missingQuorum } = await startBrokers(dataDir, ids);
   const isWaiting = missingQuorum !== null;
   for (const id of startedIds) {
@@ -148,7 +148,7 @@ async function start(ids: readonly number[], parsed: ArgumentsOf<'broker'>): Pro
 async function add(parsed: ArgumentsOf<'broker'>): Promise<number> {
   const receivesReplicas = parsed.values.empty !== true;
   const input = { rack: parsed.values.rack ?? null, takesShare: receivesReplicas, waitsForMoves: true };
-  const dataDir = selectLocalDataDir(parsed);
+  const dataDir = selectDataDirOfFolder(parsed);
   const { brokerId, replicaCount } = await sendOperationToRunningCluster('addBroker', dataDir, 'broker.add', input);
   const share = replicaCount === 0 ? 'was added without replicas' : 'was added; replicas were moved to it';
   console.log(parsed.values.json === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
@@ -169,7 +169,7 @@ async function add(parsed: ArgumentsOf<'broker'>): Promise<number> {
 }
 
 async function replicate(parsed: ArgumentsOf<'broker'>): Promise<number> {
-  const dataDir = selectLocalDataDir(parsed);
+  const dataDir = selectDataDirOfFolder(parsed);
   const { brokers } = await fetchRunningClusterView(dataDir);
   if (brokers.length < 3)
     throw new ClusterError(

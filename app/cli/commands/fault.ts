@@ -6,7 +6,7 @@ import { describeActiveFault, describeFault } from '../../../main/core/faults/fa
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { buildFaultFromOptions, faultWords, parseFaultKind, withMenuDefaults } from '../fault-options.ts';
 import { readNodeNamer, sendRequestToRunningCluster, fetchRunningClusterView } from '../running.ts';
-import { selectLocalDataDir } from '../target/select-target.ts';
+import { selectDataDirOfFolder } from '../target/project-cluster.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
 import { confirmDrillEnd } from '../confirm-drill-end.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -47,11 +47,11 @@ async function add(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJson
   if (kind === 'power-loss') return simulatePowerLoss(parsed, asJson);
   const fault = buildFaultFromOptions(kind, brokerOf(parsed), withMenuDefaults(name, parsed));
   await confirmDrillEnd(parsed);
-  const active = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.add', { fault });
+  const active = await sendRequestToRunningCluster(selectDataDirOfFolder(parsed), 'fault.add', { fault });
   console.log(
     asJson
       ? JSON.stringify(active)
-      : `${active.id}  ${describeFault(fault, readNodeNamer(selectLocalDataDir(parsed)))}`,
+      : `${active.id}  ${describeFault(fault, readNodeNamer(selectDataDirOfFolder(parsed)))}`,
   );
   return 0;
 }
@@ -64,14 +64,14 @@ async function freeze(parsed: ArgumentsOf<'fault'>): Promise<number> {
   if (foreign !== undefined) throw new UsageError(`fault freeze does not take --${foreign}; it takes --broker`);
   const brokerId = brokerOf(parsed);
   await confirmDrillEnd(parsed);
-  await actOnBrokers('freeze', [brokerId], selectLocalDataDir(parsed), parsed.values.json === true);
+  await actOnBrokers('freeze', [brokerId], selectDataDirOfFolder(parsed), parsed.values.json === true);
   console.error(`highwater: "highwater broker resume ${brokerId}" ends the freeze`);
   return 0;
 }
 
 async function simulatePowerLoss(parsed: ArgumentsOf<'fault'>, asJson: boolean): Promise<number> {
   const given = parsed.values.broker;
-  const directory = selectLocalDataDir(parsed);
+  const directory = selectDataDirOfFolder(parsed);
   const torn = parsed.values.torn === true;
   const ids =
     given === 'all'
@@ -94,7 +94,7 @@ async function simulatePowerLoss(parsed: ArgumentsOf<'fault'>, asJson: boolean):
 
 async function list(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJson: boolean): Promise<number> {
   if (rest.length > 0) throw new UsageError(`fault list takes options only, not "${rest.join(' ')}"`);
-  const view = await fetchRunningClusterView(selectLocalDataDir(parsed));
+  const view = await fetchRunningClusterView(selectDataDirOfFolder(parsed));
   const { faults } = view;
   console.log(asJson ? JSON.stringify(faults) : faults.length === 0 ? 'no fault is active' : formatFaultTable(view));
   return 0;
@@ -104,7 +104,7 @@ async function list(parsed: ArgumentsOf<'fault'>, rest: readonly string[], asJso
 async function heal(parsed: ArgumentsOf<'fault'>, ids: readonly string[], asJson: boolean): Promise<number> {
   const all = parsed.values.all === true || (ids.length === 1 && ids[0] === 'all');
   if (!all && ids.length === 0) throw new UsageError('fault heal needs a fault id or --all');
-  const directory = selectLocalDataDir(parsed);
+  const directory = selectDataDirOfFolder(parsed);
   await confirmDrillEnd(parsed);
   let count = ids.length;
   if (all) ({ cleared: count } = await sendRequestToRunningCluster(directory, 'fault.clearAll', {}));
@@ -118,7 +118,7 @@ async function drop(parsed: ArgumentsOf<'fault'>, ids: readonly string[], asJson
   const [faultId, ...extraArgs] = ids;
   if (faultId === undefined || extraArgs.length > 0) throw new UsageError('fault drop needs exactly one fault id');
   await confirmDrillEnd(parsed);
-  await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'fault.drop', { faultId });
+  await sendRequestToRunningCluster(selectDataDirOfFolder(parsed), 'fault.drop', { faultId });
   console.log(asJson ? JSON.stringify({ dropped: faultId }) : 'message dropped; its connection was closed');
   return 0;
 }

@@ -7,7 +7,7 @@ import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
 import { formatTable } from '../output/table.ts';
 import { sendRequestToRunningCluster } from '../running.ts';
-import { selectLocalDataDir } from '../target/select-target.ts';
+import { selectDataDirOfFolder } from '../target/project-cluster.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
 
 const verbs = ['status', 'add-controller', 'remove-controller', 'upgrade'];
@@ -23,17 +23,17 @@ export async function run(args: string[]): Promise<number> {
   }
   const isJson = parsed.values.json === true;
   if (verb === 'status') {
-    const quorum = await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'quorum.describe', {});
+    const quorum = await sendRequestToRunningCluster(selectDataDirOfFolder(parsed), 'quorum.describe', {});
     console.log(isJson ? JSON.stringify(statusOf(quorum)) : statusText(quorum, Date.now()));
     return 0;
   }
   const id = Number(idText);
   if (takesId)
-    await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'quorum.setVoter', {
+    await sendRequestToRunningCluster(selectDataDirOfFolder(parsed), 'quorum.setVoter', {
       nodeId: id,
       isVoter: verb === 'add-controller',
     });
-  else await sendRequestToRunningCluster(selectLocalDataDir(parsed), 'quorum.upgrade', {});
+  else await sendRequestToRunningCluster(selectDataDirOfFolder(parsed), 'quorum.upgrade', {});
   if (isJson) console.log(JSON.stringify({ done: verb, ...(takesId ? { controller: id } : {}) }));
   else if (verb === 'upgrade') console.log('kraft.version is 1: voters can be added and removed');
   else console.log(verb === 'add-controller' ? `node ${id} is a voter` : `node ${id} is no longer a voter`);

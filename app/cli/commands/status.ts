@@ -23,11 +23,12 @@ import { formatSecuredListenerLines } from '../output/secured.ts';
 import { describeServiceState, listServiceProblems } from '../output/services.ts';
 import { formatTable } from '../output/table.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
-import { selectTarget, type ClusterTarget } from '../target/select-target.ts';
+import { selectTargetOfFolder } from '../target/project-cluster.ts';
+import type { ClusterTarget } from '../target/select-target.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.status);
-  const target = selectTarget(parsed);
+  const target = selectTargetOfFolder(parsed);
   const view = await fetchView(target);
   const declared = target.kind === 'local' && view.declaredServices?.length ? await fetchDeclared(target.dataDir) : [];
   for (const { what, reason } of view.external?.gaps ?? []) console.error(`highwater: unknown: ${what} (${reason})`);

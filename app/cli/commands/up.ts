@@ -162,10 +162,16 @@ export async function prepareClusters<App extends OpenedApp>(
     return app;
   } catch (error) {
     if (!isClusterError(error) || error.code !== 'PORT_TAKEN') throw error;
-    const free = await findFreePortRange(nodeRuntime().network, engine.brokers ?? 3, new Set());
+    const free = await findFreePortRange(nodeRuntime().network, engine.brokers ?? 3, await listSavedPorts());
     const advice = `${portOption} ${free} is free; ${portOption} 0 picks any`;
     throw new ClusterError('PORT_TAKEN', error.message, advice, error);
   }
+}
+
+/** The ports of a stopped cluster are free now, but a cluster that took them would keep it from starting. */
+async function listSavedPorts(): Promise<Set<number>> {
+  const { listSavedClusters } = await import('../target/saved-clusters.ts');
+  return new Set(listSavedClusters().clusters.flatMap(({ ports }) => ports));
 }
 
 /**

@@ -1,11 +1,16 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { buildTopology, defaultDefinition } from '../../../main/cluster/supervisor/cluster-definition.ts';
 import { commands } from '../command-table.ts';
 import { parseArguments } from '../parse-options.ts';
-import { locateClusterOfProject, selectProjectCluster } from './project-cluster.ts';
+import {
+  locateClusterOfProject,
+  selectDataDirOfFolder,
+  selectProjectCluster,
+  selectTargetOfFolder,
+} from './project-cluster.ts';
 
 let root: string;
 let folder: string;
@@ -70,4 +75,33 @@ test('services are addressed on the cluster of the folder’s project, unless an
 
 test('a connected cluster is refused', () => {
   expect(() => select(root, '--bootstrap', 'kafka.test:9092')).toThrow('kafka.test:9092 is a connected cluster');
+});
+
+test('the guard also covers highwater.yml, a submodule and $HIGHWATER_CLUSTER', () => {
+  saveCluster('default');
+  saveCluster('billing');
+  saveCluster('shop', join(folder, 'highwater.yml'));
+  renameSync(join(folder, 'highwater.yaml'), join(folder, 'highwater.yml'));
+  writeFileSync(join(folder, 'src', '.git'), 'gitdir: ../../.git/modules/src\n');
+  for (const from of [folder, join(folder, 'src')]) expect(() => select(from)).toThrow('belongs to shop');
+  vi.stubEnv('HIGHWATER_CLUSTER', 'billing');
+  expect(() => select(folder)).toThrow('addresses the cluster billing');
+  expect(select(root).name).toBe('billing');
+  vi.stubEnv('HIGHWATER_CLUSTER', 'shop');
+  expect(select(folder).name).toBe('shop');
+});
+
+test('status and broker address the cluster of the folder’s project, unless another cluster is selected', () => {
+  saveCluster('default');
+  saveCluster('shop', join(folder, 'highwater.yaml'));
+  const locate = (from: string, ...args: string[]) => {
+    const parsed = parseArguments(args, commands.status);
+    expect(selectTargetOfFolder(parsed, from).dataDir).toBe(selectDataDirOfFolder(parsed, from));
+    return selectDataDirOfFolder(parsed, from);
+  };
+  expect(locate(join(folder, 'src'))).toBe(join(root, 'home', 'shop'));
+  expect(locate(root)).toBe(join(root, 'home', 'default'));
+  expect(locate(folder, '--cluster', 'default')).toBe(join(root, 'home', 'default'));
+  vi.stubEnv('HIGHWATER_CLUSTER', 'default');
+  expect(locate(folder)).toBe(join(root, 'home', 'default'));
 });

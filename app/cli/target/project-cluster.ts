@@ -1,18 +1,24 @@
 // Selects the cluster of a command that must never reach the wrong one. Commands address `default`, whereas a named
 // project has its own directory, so a command that is typed in a project's folder could otherwise hit another cluster.
 
-import { existsSync, realpathSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename } from 'node:path';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
+import { findProjectFile } from '../../../main/project/find-project-file.ts';
 import { readProjectLink } from '../../../main/project/project-ownership.ts';
+import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { readEnvironmentVariable } from '../options.ts';
 import { quotePath } from '../output/quote-path.ts';
 import type { ClusterSelectionArguments } from '../shared-options.ts';
 import { UsageError } from '../usage.ts';
-import { listSavedClusters, readSavedCluster } from './saved-clusters.ts';
-import { hasClusterSelection, selectTarget, type ClusterTarget } from './select-target.ts';
+import { listSavedClusters, readSavedCluster, type SavedCluster } from './saved-clusters.ts';
+import {
+  hasClusterOption,
+  hasClusterSelection,
+  selectLocalDataDir,
+  selectTarget,
+  type ClusterTarget,
+} from './select-target.ts';
 
 export type NamedLocalTarget = Extract<ClusterTarget, { kind: 'local' }> & {
   /** The cluster's name and directory, which the command must print before it changes anything. */
@@ -21,7 +27,8 @@ export type NamedLocalTarget = Extract<ClusterTarget, { kind: 'local' }> & {
 
 /**
  * Returns the local cluster that the command line selects. Throws UsageError for a connected cluster, and also if no
- * cluster is given while the nearest highwater.yaml did not set up the default one.
+ * option names the cluster while the folder's project file did not set it up. A variable is not enough, because it may
+ * have been exported for another project.
  */
 export function selectProjectCluster(
   command: string,
@@ -31,7 +38,7 @@ export function selectProjectCluster(
   const target = selectLocalTarget(command, parsed);
   const { dataDir } = target;
   const name = readSavedCluster(dataDir)?.name ?? basename(dataDir);
-  const file = hasClusterSelection(parsed) ? null : findProjectFile(workingDirectory);
+  const file = hasClusterOption(parsed) ? null : findProjectFile(workingDirectory);
   if (file === null || isSetUpBy(dataDir, file)) return { ...target, name, label: `${name} (${dataDir})` };
   const { clusters } = listSavedClusters();
   const selectorOf = (path: string): string => {
@@ -58,25 +65,53 @@ export function locateClusterOfProject(
   workingDirectory = process.cwd(),
 ): string {
   const { dataDir } = selectLocalTarget(command, parsed);
+  return findClusterOfFolder(parsed, dataDir, workingDirectory)?.path ?? dataDir;
+}
+
+/**
+ * Like `selectTarget`, but prefers the cluster of the folder's project if nothing selects one. If only the default
+ * cluster is running, it stays the target.
+ */
+export function selectTargetOfFolder(
+  parsed: ClusterSelectionArguments,
+  workingDirectory = process.cwd(),
+): ClusterTarget {
+  const target = selectTarget(parsed);
+  if (target.kind !== 'local') return target;
+  const dataDir = preferClusterOfFolder(parsed, target.dataDir, workingDirectory);
+  return dataDir === target.dataDir ? target : selectTarget({ ...parsed, values: { ...parsed.values, data: dataDir } });
+}
+
+/** Like `selectTargetOfFolder`, for a command that works only on a local cluster. */
+export function selectDataDirOfFolder(parsed: ClusterSelectionArguments, workingDirectory = process.cwd()): string {
+  return preferClusterOfFolder(parsed, selectLocalDataDir(parsed), workingDirectory);
+}
+
+function preferClusterOfFolder(parsed: ClusterSelectionArguments, dataDir: string, workingDirectory: string): string {
+  const own = findClusterOfFolder(parsed, dataDir, workingDirectory);
+  if (own === null) return dataDir;
+  const defaultSupervisor = new ClusterDirectory(dataDir, nodeRuntime().disk).readLiveSupervisor(nodeProcesses());
+  return own.runBy === null && defaultSupervisor !== null ? dataDir : own.path;
+}
+
+/** Returns null if an option or a variable selects a cluster, or if the folder has no other cluster than `dataDir`. */
+function findClusterOfFolder(
+  parsed: ClusterSelectionArguments,
+  dataDir: string,
+  workingDirectory: string,
+): SavedCluster | null {
   const isSelected = hasClusterSelection(parsed) || readEnvironmentVariable('HIGHWATER_DATA') !== undefined;
   const file = isSelected ? null : findProjectFile(workingDirectory);
-  if (file === null || isSetUpBy(dataDir, file)) return dataDir;
-  return listSavedClusters().clusters.find(({ path }) => isSetUpBy(path, file))?.path ?? dataDir;
+  if (file === null || isSetUpBy(dataDir, file)) return null;
+  // The desktop app and the terminal can each have a cluster for the same file.
+  const own = listSavedClusters().clusters.filter(({ path }) => isSetUpBy(path, file));
+  return own.find(({ runBy }) => runBy !== null) ?? own[0] ?? null;
 }
 
 function selectLocalTarget(command: string, parsed: ClusterSelectionArguments) {
   const target = selectTarget(parsed);
   if (target.kind === 'local') return target;
   throw new UsageError(`${target.name} is a connected cluster, and "highwater ${command}" works only on a local one`);
-}
-
-/** Searches the folder and its parents, because a command is often typed in a subfolder of the project. */
-function findProjectFile(workingDirectory: string): string | null {
-  for (let folder = realpathSync.native(workingDirectory); ; folder = dirname(folder)) {
-    const file = join(folder, 'highwater.yaml');
-    if (existsSync(file)) return file;
-    if (existsSync(join(folder, '.git')) || folder === homedir() || folder === dirname(folder)) return null;
-  }
 }
 
 const isSetUpBy = (dataDir: string, file: string): boolean =>

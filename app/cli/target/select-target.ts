@@ -51,9 +51,14 @@ export type ClusterTarget = {
 
 const selectors = ['cluster', 'data', 'bootstrap', 'config-file'] as const;
 
+/** Whether an option of the command line selects a cluster. */
+export function hasClusterOption(parsed: ClusterSelectionArguments): boolean {
+  return selectors.some((name) => name in parsed.values);
+}
+
 /** Whether the command line or $HIGHWATER_CLUSTER selects a cluster. */
 export function hasClusterSelection(parsed: ClusterSelectionArguments): boolean {
-  return selectors.some((name) => name in parsed.values) || readEnvironmentVariable('HIGHWATER_CLUSTER') !== undefined;
+  return hasClusterOption(parsed) || readEnvironmentVariable('HIGHWATER_CLUSTER') !== undefined;
 }
 
 /**

@@ -7,15 +7,26 @@ import { locateProjectFile } from '../../project/project-origin.ts';
 import { linkProject, readProjectLink } from '../../project/project-ownership.ts';
 import { readProject } from '../../project/read-project.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import type { WorkspaceStore } from './workspace-store.ts';
+import { isSameName, type WorkspaceStore } from './workspace-store.ts';
 
 export { summarizeProject } from '../../project/dropped-project.ts';
 
 /** Leaves room for a number within the limit of a workspace's name. */
 const nameLengthMax = 56;
 
+/** Asks whether a project takes over the cluster that has its name. `file` is the cluster's missing project file. */
+export type ConfirmTakeover = (cluster: {
+  readonly name: string;
+  readonly file: string | undefined;
+}) => Promise<boolean>;
+
 /** Returns the id of the file's cluster. Throws ClusterError or ProjectFileError. */
-export async function openProject(disk: Disk, store: WorkspaceStore, path: string): Promise<string> {
+export async function openProject(
+  disk: Disk,
+  store: WorkspaceStore,
+  path: string,
+  confirmTakeover: ConfirmTakeover,
+): Promise<string> {
   const file = locateProjectFile(path);
   const { workspaces } = store.list();
   const clusters = workspaces
@@ -26,15 +37,15 @@ export async function openProject(disk: Disk, store: WorkspaceStore, path: strin
   const known = linked.find(({ id }) => id !== store.homeId) ?? linked[0];
   if (known !== undefined) return known.id;
   const project = readProject(disk, file);
-  // As with --file, the project's name selects a cluster, unless that cluster belongs to a file that still exists.
+  // A missing file may have moved here, but it may also be on another branch of an unrelated project.
   const named = clusters.find((each) => each.name === project.name && !(each.file && disk.exists(each.file)));
-  if (named !== undefined) {
+  if (named !== undefined && (await confirmTakeover(named))) {
     linkProject(store.directoryOf(named.id), file);
     return named.id;
   }
   const stem = (project.name ?? basename(dirname(file))).slice(0, nameLengthMax).trim() || 'Project';
   let name = stem;
-  for (let number = 2; workspaces.some((each) => each.name === name); number++) name = `${stem} ${number}`;
+  for (let number = 2; workspaces.some((each) => isSameName(each.name, name)); number++) name = `${stem} ${number}`;
   return (await createWorkspaceFromProject(project, factoryOf(store, name), (created) => linkProject(created, file)))
     .id;
 }

@@ -12,6 +12,8 @@ import { buildTopologyNodes } from './topology-brokers.ts';
 import { findFreePortRange, listNodePorts } from './port-ranges.ts';
 import { buildTopology, definitionOf, type ClusterDefinition } from '../../cluster/supervisor/cluster-definition.ts';
 
+const wipeAdvice = 'use Wipe everything under Start clean first, or duplicate it without its data';
+
 /** The topology has no `engine` field for Highwater's own brokers. */
 const engineOf = ({ engine }: LocalClusterSettings) => (engine === 'highwater' ? undefined : engine);
 
@@ -60,17 +62,17 @@ export function requireSameNodes(name: string, known: Topology, settings: LocalC
     throw new ClusterError(
       'WORKSPACE_HAS_DATA',
       `${name} holds the data of ${known.brokers.length} brokers, not ${settings.brokers}`,
-      'to keep its data, start it and use Add broker or Remove broker; otherwise reset it first',
+      'to keep its data, start it and use Add broker or Remove broker; otherwise use Wipe everything under Start clean first',
     );
   }
   const controllers = known.controllers?.length ?? 0;
   if (controllers !== (settings.controllers ?? 0)) {
     const message = `${name} holds the data of a cluster with ${describeControllerCount(controllers)}`;
-    throw new ClusterError('WORKSPACE_HAS_DATA', message, 'reset it first, or duplicate it without its data');
+    throw new ClusterError('WORKSPACE_HAS_DATA', message, wipeAdvice);
   }
   if (known.engine !== engineOf(settings)) {
     const message = `${name} holds the data of a cluster that runs on ${known.engine ?? 'highwater'}`;
-    throw new ClusterError('WORKSPACE_HAS_DATA', message, 'reset it first, or duplicate it without its data');
+    throw new ClusterError('WORKSPACE_HAS_DATA', message, wipeAdvice);
   }
 }
 

@@ -29,6 +29,7 @@ import { CloneJobs } from './clone-jobs.ts';
 import { ConnectSettingsStore } from './connect-settings.ts';
 import { noSecrets, resolveConnectionSecrets } from './connection-secrets.ts';
 import type { LocalOrExternalCluster } from './hosted-cluster.ts';
+import type { ConfirmTakeover } from './open-project.ts';
 import { WorkspaceLifecycle } from './workspace-lifecycle.ts';
 import { ignorePreferenceErrors, PreferenceFiles, type PreferenceLocation } from './preference-files.ts';
 import { SharedSchemaRegistrySettings } from './shared-schema-registry-settings.ts';
@@ -226,9 +227,16 @@ export class WorkspaceManager implements AppApi {
   }
 
   /** Returns the id of a project file's cluster, which it creates if necessary. A page must never choose the path. */
-  async openProject(path: string): Promise<string> {
+  async openProject(path: string, confirmTakeover: ConfirmTakeover = async () => false): Promise<string> {
     const { openProject } = await loadProjects();
-    return openProject(this.#options.runtime.disk, this.#store, path).finally(() => this.#schedulePublish());
+    return openProject(this.#options.runtime.disk, this.#store, path, confirmTakeover).finally(() =>
+      this.#schedulePublish(),
+    );
+  }
+
+  /** Returns the ports of all saved clusters, including the stopped ones. */
+  listPorts(): Set<number> {
+    return new Set(this.#store.list().workspaces.flatMap(({ ports }) => ports));
   }
 
   setUiUrl(url: string): void {
@@ -380,7 +388,7 @@ export class WorkspaceManager implements AppApi {
         if (store.get(id).settings.kind === 'external') {
           throw new ClusterError('NEEDS_LOCAL_CLUSTER', 'only local clusters can be reset');
         }
-        this.#requireStopped(id, 'reset it');
+        this.#requireStopped(id, 'wipe it');
         this.#requireComplete(id);
         const freedBytes = await store.reset(id);
         if (this.#workspace(id).state === 'failed') await this.#workspace(id).stop();

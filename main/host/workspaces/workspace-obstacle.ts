@@ -57,7 +57,7 @@ export function findObstacle(
     const kind = failure instanceof ClusterError ? kindsByErrorCode[failure.code] : undefined;
     if (kind !== undefined) return { kind, text: `The last start failed: ${problemText(failure)}` };
     if (disk.exists(directory.file('cluster.json')) && isDiskFull(disk, directory.path)) {
-      const advice = 'Free some space, for example by deleting a checkpoint, or by resetting or deleting a cluster.';
+      const advice = 'Free some space, for example by deleting a checkpoint, or by wiping or deleting a cluster.';
       return { kind: 'no-space', text: `The disk that holds this cluster is full. ${advice}` };
     }
     if (failure instanceof ClusterError && failure.code === 'NO_SPACE')

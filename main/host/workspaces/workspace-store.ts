@@ -71,6 +71,8 @@ export type WorkspaceStoreContents = {
   readonly damaged: readonly { readonly id: string; readonly path: string; readonly problem: string }[];
 };
 
+export const isSameName = (first: string, second: string): boolean => first.toLowerCase() === second.toLowerCase();
+
 export class WorkspaceStore {
   readonly root: string;
   readonly #runtime: Runtime;
@@ -361,7 +363,7 @@ export class WorkspaceStore {
       throw new ClusterError(
         'WORKSPACE_ELSEWHERE',
         `${path} was given on the command line and cannot be deleted in the app`,
-        'reset it here, or remove the directory yourself',
+        'use Wipe everything under Start clean, or remove the directory yourself',
       );
     }
     await withLockedDirectory(
@@ -428,9 +430,9 @@ export class WorkspaceStore {
   }
 
   #requireFreeName(name: string, self: string | null): void {
-    const same = this.list().workspaces.find((each) => each.name === name && each.id !== self);
+    const same = this.list().workspaces.find((each) => isSameName(each.name, name) && each.id !== self);
     if (same === undefined) return;
-    throw new ClusterError('NAME_TAKEN', `a cluster named ${name} already exists`, 'choose another name');
+    throw new ClusterError('NAME_TAKEN', `a cluster named ${same.name} already exists`, 'choose another name');
   }
 
   directoryOf(id: string): ClusterDirectory {
