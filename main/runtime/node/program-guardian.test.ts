@@ -1,20 +1,14 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, expect, test, vi } from 'vitest';
+import { ProgramWatchdog } from './program-guardian.ts';
 
-afterEach(() => {
-  vi.doUnmock('./spawn-command.ts');
-  vi.restoreAllMocks();
-  vi.resetModules();
-});
+afterEach(() => vi.restoreAllMocks());
 
 test('the Windows watchdog gets the time of a program’s exit, and not that of the later clean-up', async () => {
   const stdin = new PassThrough({ encoding: 'utf8' });
-  vi.resetModules();
-  vi.doMock('./spawn-command.ts', () => ({ spawnCommand: () => ({ stdin, on: vi.fn(), unref: vi.fn() }) }));
-  vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
-  const { ProgramWatchdog } = await import('./program-guardian.ts');
+  const spawn = () => ({ stdin, on: vi.fn(), unref: vi.fn() }) as never;
   const now = vi.spyOn(Date, 'now').mockReturnValue(1000);
-  const tree = new ProgramWatchdog().createProcessTree();
+  const tree = new ProgramWatchdog({ isWindows: true, spawn }).createProcessTree();
   tree.adopt(7);
   now.mockReturnValue(2000);
   tree.recordExit();

@@ -102,6 +102,11 @@ export class ProgramWatchdog {
   readonly #running = new Set<number>();
   #process: ChildProcess | null = null;
   #count = 0;
+  readonly #host: { readonly isWindows: boolean; readonly spawn: typeof spawnCommand };
+
+  constructor(host = { isWindows, spawn: spawnCommand }) {
+    this.#host = host;
+  }
 
   /**
    * Prepares the tracking of one program's processes, and starts the watchdog process if it is not running. Call it
@@ -145,7 +150,7 @@ export class ProgramWatchdog {
   }
 
   #report(windowsLine: string): void {
-    this.#process?.stdin?.write(`${isWindows ? windowsLine : [...this.#running].join(' ')}\n`);
+    this.#process?.stdin?.write(`${this.#host.isWindows ? windowsLine : [...this.#running].join(' ')}\n`);
   }
 
   #spawn(): ChildProcess {
@@ -165,7 +170,7 @@ export class ProgramWatchdog {
           script,
         ]
       : ['/bin/sh', '-c', posixGuardian, 'highwater-guardian', this.#variable];
-    const child = spawnCommand(command, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows });
+    const child = this.#host.spawn(command, { stdio: ['pipe', 'ignore', 'ignore'], detached: !isWindows });
     child.on('error', (error) => process.emitWarning(`programs may outlive a killed Highwater: ${error.message}`));
     // A write error means that the watchdog process has exited. Ignore it, because programs can still run without the
     // watchdog, although their processes may be left behind.
