@@ -18,12 +18,12 @@ export type LaunchChoices = {
 export function decideLaunch(
   values: Pick<ArgumentsOf<'app'>['values'], 'json' | 'yes' | 'file' | 'topic' | 'no-cluster' | 'no-demo'>,
   workspaces: Pick<WorkspaceManager, 'wasHomeStopped'>,
-  engine: Pick<Engine, 'wasDemoStopped' | 'retentionQuestion'> | null,
+  engine: Pick<Engine, 'wasDemoStopped' | 'retentionQuestion' | 'hasProject'> | null,
 ): LaunchChoices {
   const isScripted = values.json === true;
   const needsCluster = isScripted || values.file !== undefined || values.topic !== undefined;
   // The demo would add its own topic to a project's cluster.
-  const allowsDemo = values['no-demo'] !== true && values.file === undefined;
+  const allowsDemo = values['no-demo'] !== true && values.file === undefined && engine?.hasProject !== true;
   const wantsCluster = values['no-cluster'] !== true && (needsCluster || !workspaces.wasHomeStopped);
   const question = wantsCluster && !isScripted && values.yes !== true ? (engine?.retentionQuestion ?? null) : null;
   return {

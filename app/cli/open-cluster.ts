@@ -53,7 +53,7 @@ export async function withCluster<Result>(
   use: (opened: CliClusterConnection) => Promise<Result>,
 ): Promise<Result> {
   if (!options.readOnly && target.kind === 'external' && target.connection.settings.readOnly) {
-    const advice = 'change the connection’s settings in the app to allow changes';
+    const advice = 'choose “Allow changes…” in the connection’s menu in the app';
     throw new ClusterError('READ_ONLY', `${target.name} is read-only: nothing was changed`, advice);
   }
   const opened = await connectToCluster(target, options);

@@ -221,6 +221,7 @@ const effects = {
   'services.stop': 'change',
   'services.restart': 'change',
   'project.preview': 'none',
+  'project.dismiss': 'none',
   'project.apply': 'loss',
   'fault.add': 'change',
   'fault.clear': 'change',

@@ -10,5 +10,5 @@ test('the preview allows services to keep running only if no topic is created ag
   expect(describe(null)).toContain('Services can keep running');
   const recreating = describe('it has 4 partitions instead of 3');
   expect(recreating).not.toContain('can keep running');
-  expect(recreating).toContain('Stop its consumers first');
+  expect(recreating).toContain('Stop its producers and consumers first');
 });

@@ -10,6 +10,10 @@ export type CleanTopic = {
   readonly isListed: boolean;
   /** The difference from the file that only a new topic can remove, or null if the topic is emptied in place. */
   readonly recreation: string | null;
+  /** The running clients of a topic that is created again, such as "producer checkout". */
+  readonly clients?: readonly string[];
+  /** True if the topic's replicas are moved or changed in number, to match the file. */
+  readonly isMoved?: boolean;
 };
 
 export type CleanPreview = {
@@ -50,6 +54,7 @@ export const listUnlistedTopics = ({ topics }: CleanPreview): CleanTopic[] => to
 export function describeClean({ file, topics, created, seeded, kept }: CleanPreview): string[] {
   const filled = topics.filter(({ records }) => records > 0).toSorted((a, b) => b.records - a.records);
   const total = filled.reduce((sum, { records }) => sum + records, 0);
+  const moved = topics.filter(({ isMoved }) => isMoved).map(({ topic }) => topic);
   const settings = 'the settings in the project file';
   const services = topics.some(({ recreation }) => recreation !== null)
     ? 'The services’ own state'
@@ -58,11 +63,12 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
     total === 0
       ? 'The topics have no records to delete.'
       : `About ${plural(total, 'record')} will be deleted from ${listNames(filled.map(({ topic }) => topic))}. This can’t be undone.`,
-    ...topics.flatMap(({ topic, recreation }) =>
+    ...topics.flatMap(({ topic, recreation, clients = [] }) =>
       recreation === null
         ? []
-        : `${topic} is deleted and created again, because ${recreation}. Stop its consumers first, because a running one can stall or skip records in the new topic.`,
+        : `${topic} is deleted and created again, because ${recreation}. Stop ${clients.length === 0 ? 'its producers and consumers' : listNames(clients)} first, because a running client can stall, fail or skip records in the new topic.`,
     ),
+    ...(moved.length === 0 ? [] : [`The replicas of ${listNames(moved)} will be changed to match the file.`]),
     ...(created.length === 0 ? [] : [`${listNames(created)} will be created.`]),
     ...(file === null
       ? []

@@ -6,11 +6,13 @@ export type ProjectChanges = {
   readonly token: string;
   /** The changes that need no restart. Each is a predicate, such as "adds refunds". */
   readonly actions: readonly string[];
+  /** Identifies each action and restart setting that the user has not dismissed. The bar is shown while there is one. */
+  readonly undismissed: readonly string[];
   /** The settings that only a restart applies, such as "the profile". */
   readonly restartSettings: readonly string[];
   /** The topics that the file listed when it was last applied, and no longer lists. They are not deleted. */
   readonly unlistedTopics: readonly string[];
-  /** One sentence for each difference that would remain. */
+  /** One sentence for each difference that would remain, the most important first. */
   readonly notes: readonly string[];
   /** The actions that can delete existing records, each with its old and new value. */
   readonly retentionCuts: readonly string[];
@@ -29,7 +31,7 @@ export type ProjectLinkView = {
   readonly hasServices?: true;
   /** Set while the file is missing or invalid, or cannot be compared with the cluster. It is a complete sentence. */
   readonly problem?: string;
-  /** Set while the cluster runs, if the file has changed since it was applied and now differs from the cluster. */
+  /** Set while the cluster runs, if it differs from the file. */
   readonly changes?: ProjectChanges;
 };
 

@@ -75,7 +75,8 @@ function createManager(options: AppOptions, engine: Engine | null): WorkspaceMan
       ephemeral,
       cluster: engine,
       reopen,
-      readProject: () => reloadProject(disk, first),
+      readProject: () => reloadProject(first),
+      hasNodeOptions: first.project?.given?.brokers !== undefined || first.project?.given?.controllers !== undefined,
     },
     open: async ({ path, settings }, secrets, onEngineProgress) => {
       if (settings.kind === 'local')

@@ -104,8 +104,11 @@ export class PresetCatalog {
   }
 
   setProjectPresets(project: PresetDefinitions): void {
-    const file = this.#read();
-    if (JSON.stringify(file.project) !== JSON.stringify(project)) this.#write({ ...file, project });
+    if (!this.hasProjectPresets(project)) this.#write({ ...this.#read(), project });
+  }
+
+  hasProjectPresets(project: PresetDefinitions): boolean {
+    return JSON.stringify(this.#read().project) === JSON.stringify(project);
   }
 
   #save(name: string, config: ProducerConfigInput, replace: boolean): null {

@@ -3,12 +3,12 @@
 
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
-import { DiskError, type Disk } from '../runtime/runtime.ts';
+import { DiskError } from '../runtime/runtime.ts';
 import { readUploadedProject } from './dropped-project.ts';
 import { ProjectFileError } from './project-file.ts';
 import { hasChanged, readProjectLink } from './project-ownership.ts';
 import type { Project } from './project.ts';
-import { readProject } from './read-project.ts';
+import { readProjectWithoutBlocking } from './read-project.ts';
 import { hasUnfinishedSeeds } from './seed-progress.ts';
 
 export type LinkedProject =
@@ -23,10 +23,10 @@ export type LinkedProject =
     };
 
 /** Returns the present content of the project file. `launchFile` is the file of --file, which precedes the stored link. */
-export function readLinkedProject(disk: Disk, directory: ClusterDirectory, launchFile?: string): LinkedProject {
+export async function readLinkedProject(directory: ClusterDirectory, launchFile?: string): Promise<LinkedProject> {
   const file = launchFile ?? readProjectLink(directory)?.file ?? null;
   try {
-    const project = file === null ? readUploadedProject(directory) : readProject(disk, file);
+    const project = file === null ? readUploadedProject(directory) : await readProjectWithoutBlocking(file);
     return project === null ? { kind: 'none' } : { kind: 'valid', project };
   } catch (error) {
     if (error instanceof ClusterError || error instanceof ProjectFileError || error instanceof DiskError)
@@ -39,12 +39,11 @@ export function readLinkedProject(disk: Disk, directory: ClusterDirectory, launc
  * Returns the linked file if a start in the app must apply it. An unchanged file is left out, because it would revert
  * the user's later changes to the cluster. So is an invalid or missing one, which must not prevent the start.
  */
-export function readProjectToApply(
-  disk: Disk,
+export async function readProjectToApply(
   directory: ClusterDirectory,
-): { readonly project: Project; readonly keepsExistingTopics: boolean } | null {
+): Promise<{ readonly project: Project; readonly keepsExistingTopics: boolean } | null> {
   const link = readProjectLink(directory);
-  const linked = link && readLinkedProject(disk, directory, link.file);
+  const linked = link && (await readLinkedProject(directory, link.file));
   if (linked?.kind !== 'valid') return null;
   const isDue = hasChanged(link, linked.project) || !directory.hasData;
   return isDue || hasUnfinishedSeeds(directory) ? { project: linked.project, keepsExistingTopics: !isDue } : null;

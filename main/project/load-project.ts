@@ -13,6 +13,7 @@ import { InvalidSchema } from '../serde/schemas/invalid-schema.ts';
 import { createMessageWriter } from '../serde/schemas/message-writer.ts';
 import { detectSchemaLanguage, schemaFileBytesMax, schemaFileLimitMessage } from '../serde/schemas/schema-files.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
+import { crc32c } from '../wire/records/crc32c.ts';
 import { checkBrokerConfigs } from '../cluster/supervisor/check-broker-configs.ts';
 import type { FileProblem } from '../core/text/file-problems.ts';
 import {
@@ -32,9 +33,11 @@ export type ProjectSource = {
   readonly text: string;
   /** Reads a file by the path that the project file gives. Throws if it can't be read. */
   readonly read: (path: string) => Uint8Array;
+  /** Reads a seed when it is needed. The default is `read`. */
+  readonly readAgain?: ((path: string) => Promise<Uint8Array>) | undefined;
 };
 
-type LoadContext = Pick<ProjectSource, 'read'> & {
+type LoadContext = Pick<ProjectSource, 'read' | 'readAgain'> & {
   readonly problem: (path: YamlPath, message: string) => void;
   readonly warning: (path: YamlPath, message: string) => void;
 };
@@ -43,7 +46,7 @@ export const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.Standard
 const schemaKinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
 
 /** Throws ProjectFileError, which lists the problems found. */
-export function loadProject({ where, text, read }: ProjectSource): Project {
+export function loadProject({ where, text, read, readAgain }: ProjectSource): Project {
   const { file, lineOf } = parseProjectFile(text, where);
   const problems: FileProblem[] = [];
   const warnings: string[] = [];
@@ -51,6 +54,7 @@ export function loadProject({ where, text, read }: ProjectSource): Project {
     Object.hasOwn(file, path[0] ?? '') ? `${where}, line ${lineOf(path)}: ${message}` : `${where}: ${message}`;
   const context: LoadContext = {
     read,
+    readAgain,
     problem: (path, message) => void problems.push({ line: lineOf(path), path, message }),
     warning: (path, message) => void warnings.push(locate(path, message)),
   };
@@ -212,7 +216,7 @@ function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context:
   if (generate !== undefined) context.problem([...path, 'generate'], 'a topic has either seed or generate, not both');
   const { file, key, format, encoding, keySeparator, wholeRow, header, consoleHeaders, avroJson, dates } =
     typeof seed === 'string' ? { file: seed } : seed;
-  readFile(file, [...path, 'seed'], context);
+  const checksum = crc32c(readFile(file, [...path, 'seed'], context) ?? new Uint8Array());
   const choices = {
     ...(key === undefined ? {} : { mapping: { key } }),
     ...(format === undefined ? {} : { kind: format }),
@@ -224,7 +228,7 @@ function loadSeed({ seed, generate }: ProjectFileTopic, path: YamlPath, context:
     ...(avroJson === undefined ? {} : { isAvroJson: avroJson }),
     ...(dates === undefined ? {} : { dateOrder: dates }),
   };
-  return { kind: 'file', path: file, choices, read: () => context.read(file) };
+  return { kind: 'file', path: file, choices, checksum, read: async () => (context.readAgain ?? context.read)(file) };
 }
 
 function readFile(file: string, path: YamlPath, { read, problem }: LoadContext): Uint8Array | null {

@@ -17,9 +17,9 @@ import { markUnapplied, summarizeApplied } from './project-ownership.ts';
 import { seedTopic, type BackgroundTopicSeedingTask } from './project-seeding.ts';
 import { createOrUpdateProjectTopics } from './project-topics.ts';
 import type { ProjectReport } from './project-report.ts';
-import type { ProjectTopicSchema, ProjectTopic, MutableProjectReport } from './project.ts';
+import { registerTopicSchemas } from './project-schemas.ts';
+import type { MutableProjectReport } from './project.ts';
 import { openSeedingProgressStore } from './seed-progress.ts';
-import type { RegisteredSchema, SeedRecordSchemas } from './seed-records.ts';
 
 export type ProjectFileApplierOptions = ProjectStartOptions & {
   readonly runtime: Runtime;
@@ -43,7 +43,7 @@ export class ProjectFileApplier {
     const { runtime, bootstrap, launch } = options;
     this.#options = options;
     this.#client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
-    this.#report = { changes: [], warnings: [...(launch?.warnings ?? [])] };
+    this.#report = { changes: options.changes ?? [], warnings: [...(launch?.warnings ?? [])] };
   }
 
   /**
@@ -82,7 +82,7 @@ export class ProjectFileApplier {
     const seedings: Promise<BackgroundTopicSeedingTask | null>[] = [];
     try {
       for (const topic of project.topics) {
-        const schemas = await this.#registerSchemas(topic);
+        const schemas = await registerTopicSchemas(context, topic);
         const isNew = created.has(topic.name) || clean?.emptied.has(topic.name) === true;
         seedings.push(seedTopic(context, topic, { schemas, isNew }));
         // A user waits for Start clean, so it seeds several topics at once. A start reports them in the file's order.
@@ -139,39 +139,6 @@ export class ProjectFileApplier {
     for (const text of present) {
       if (!wanted.has(text)) this.#warn(['acls'], `the cluster keeps an ACL that the file does not have: ${text}`);
     }
-  }
-
-  /** Registers a topic's key and value schemas. Returns null if the registry rejects one of them as incompatible. */
-  async #registerSchemas({ name, keySchema, schema }: ProjectTopic): Promise<SeedRecordSchemas | null> {
-    const key = keySchema && (await this.#register(keySchema, ['topics', name, 'keySchema']));
-    const value = schema && (await this.#register(schema, ['topics', name, 'schema']));
-    return key === 'incompatible' || value === 'incompatible' ? null : { key, value };
-  }
-
-  async #register(schema: ProjectTopicSchema, path: YamlPath): Promise<RegisteredSchema | 'incompatible'> {
-    const { project, handlers } = this.#options;
-    const { subject, kind, text } = schema;
-    const sent = { subject, kind, text, references: [] };
-    const { problem, known, conflict } = await handlers['schemas.check'](sent);
-    if (problem !== null) throw new ClusterError('INVALID_SCHEMA', project.locate(path, `${subject}: ${problem}`));
-    if (known === null && conflict !== null) {
-      const reasons = conflict.reasons.join('; ');
-      this.#warn(
-        path,
-        `${subject} is not changed: the schema is incompatible with version ${conflict.version}: ${reasons}`,
-      );
-      return 'incompatible';
-    }
-    // Register the schema even if the registry already has it, to obtain its id. That does not create a new version.
-    const { id, version } = await handlers['schemas.register'](sent);
-    if (known === null) this.#report.changes.push(`registered ${subject} version ${version}`);
-    else {
-      const { numbers } = await handlers['schemas.subject']({ subject, version: known });
-      const latest = Math.max(...numbers);
-      const problem = `the schema is version ${known} of ${subject}, but version ${latest} stays the latest, and "highwater produce" uses it`;
-      if (latest > known) this.#warn(path, `${problem}; to go back, delete the later versions or the subject`);
-    }
-    return { ...schema, id };
   }
 
   #warn(path: YamlPath, message: string): void {

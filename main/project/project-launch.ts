@@ -40,6 +40,8 @@ export type ProjectStartOptions = {
   /** Set by a restart that only continues the seeding, and so must not revert the user's changes to topics. */
   readonly keepsExistingTopics?: boolean;
   readonly clean?: CleanSeeding;
+  /** Collects the report's changes, so that the caller also has them after a failure. */
+  readonly changes?: string[];
   /** The options that were given beside the file, with which a later start can merge it again. */
   readonly given?: ClusterOptions;
   /**
@@ -142,7 +144,10 @@ export function describeDifferences(
   const ids = stored.brokers.map(({ id }) => id);
   if (options.brokers === undefined && cluster.brokers !== undefined && cluster.brokers !== ids.length) {
     const message = `the number of brokers stays ${ids.length}, not ${cluster.brokers}`;
-    warn(['cluster', 'brokers'], `${message}; use "highwater broker add", or another data directory`);
+    warn(
+      ['cluster', 'brokers'],
+      `${message}; use "highwater broker add", Wipe everything in the app, or another data directory`,
+    );
   } else if (cluster.brokerIds?.length === ids.length && cluster.brokerIds.join() !== ids.join()) {
     warn(['cluster', 'brokerIds'], `the broker ids stay ${ids.join(', ')}; use another data directory`);
   }

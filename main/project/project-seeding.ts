@@ -5,16 +5,15 @@ import type { EndpointHandlers } from '../contract/host.ts';
 import { errorMessage } from '../core/error-message.ts';
 import { plural } from '../core/text/format.ts';
 import { pause } from '../runtime/pause.ts';
-import { crc32c } from '../wire/records/crc32c.ts';
 import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
 import type { SeedProgressStore } from './seed-progress.ts';
 import { openSeedRecordSource, buildTopicSeedingError, type SeedRecordSchemas } from './seed-records.ts';
-import { checkSeedRecordRetention } from './seed-retention.ts';
+import { protectOldSeed } from './seed-retention.ts';
 import { openTopicForSeeding, type TopicSeedingDependencies } from './seed-target.ts';
 import { writeSeedRecords, type TopicSeedingOutcome, type WriteSeedRecordsOptions } from './write-seed.ts';
 
 export type SeedingContext = TopicSeedingDependencies & {
-  readonly handlers: Pick<EndpointHandlers, 'topic.configs'>;
+  readonly handlers: Pick<EndpointHandlers, 'topic.configs' | 'topic.alterConfigs'>;
   readonly project: Project;
   readonly store: SeedProgressStore;
   readonly report: MutableProjectReport;
@@ -76,6 +75,7 @@ export async function seedTopic(
   const incomplete = (reason: string) =>
     `the seed of ${name} is incomplete: it was interrupted, and ${reason}; ${reseedAdvice}`;
   const rate = seed.kind === 'generate' ? seed.rate : undefined;
+  if (seed.kind === 'file') await protectOldSeed(context, name, records, clock.wallMs());
   if (rate === undefined) {
     const outcome = await writeSeedRecords({
       ...write,
@@ -87,9 +87,6 @@ export async function seedTopic(
     if (outcome.kind === 'abandoned') return skip(incomplete(outcome.reason));
     const verb = outcome.wasResumed ? 'finished seeding' : 'seeded';
     report.changes.push(`${verb} ${name} with ${plural(outcome.total, 'record')}`);
-    const warning =
-      seed.kind === 'file' ? await checkSeedRecordRetention(context.handlers, name, records, clock.wallMs()) : null;
-    if (warning !== null) report.warnings.push(locate(warning));
     return null;
   }
   report.changes.push(`generating ${plural(rate, 'record')} per second into ${name}`);
@@ -108,7 +105,7 @@ export async function seedTopic(
 
 /** Returns a text that changes when the seed's records do. */
 export const identifySeed = (seed: NonNullable<ProjectTopic['seed']>): string =>
-  seed.kind === 'file' ? String(crc32c(seed.read())) : JSON.stringify({ ...seed, rate: undefined });
+  seed.kind === 'file' ? String(seed.checksum) : JSON.stringify({ ...seed, rate: undefined });
 
 /** Limits seeding to `perSecond` records per second. After a slow batch, it does not speed up to catch up. */
 function createRateLimiter(

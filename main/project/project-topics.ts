@@ -9,6 +9,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { canDeleteRecords, describeWithheldSetting, type ProjectClaim } from './project-ownership.ts';
 import type { Project, ProjectTopic, MutableProjectReport } from './project.ts';
+import { keepsSeed } from './seed-retention.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { throttledReplicasConfigs } from '../cluster/topics/move-throttle.ts';
 
@@ -38,6 +39,7 @@ export async function createOrUpdateProjectTopics(
   const created = new Set(
     await createStartupTopics(runtime, bootstrap, { topics }).catch((error: unknown) => {
       if (!(error instanceof TopicCreationError)) throw error;
+      report.changes.push(...error.created.map((name) => `created topic ${name}`));
       throw new ClusterError(error.code, project.locate(['topics', error.topic], error.message), null, error);
     }),
   );
@@ -101,11 +103,22 @@ async function applyLayout(
   });
 }
 
+/** Kafka describes a value in its own spelling, such as 0.5 for 0.50, and `compact,delete` without a space. */
+export function isSameConfigValue(described: string | null, wanted: string): boolean {
+  if (described === null) return false;
+  const normalize = (text: string) =>
+    /^[+-]?\d*\.?\d+$/.test(text) && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER
+      ? String(Number(text))
+      : text.replaceAll(' ', '').toLowerCase();
+  return normalize(described) === normalize(wanted);
+}
+
 /** Resolves with the names of the settings that were left out to protect existing records. */
 export async function applyConfigs(
   context: Omit<ProjectTopicUpdateContext, 'runtime' | 'bootstrap' | 'client'>,
-  { name, configs }: ProjectTopic,
+  topic: ProjectTopic,
 ): Promise<string[]> {
+  const { name, configs } = topic;
   const { handlers, project, claim, report } = context;
   const described = await handlers['topic.configs']({ topic: name });
   const overrides = new Map(
@@ -119,7 +132,7 @@ export async function applyConfigs(
     report.warnings.push(project.locate(['topics', name, 'configs', setting], message));
   }
   const differing = Object.entries(configs).filter(
-    ([setting, value]) => overrides.get(setting) !== value && !ownedByMove.includes(setting),
+    ([setting, value]) => !isSameConfigValue(overrides.get(setting) ?? null, value) && !ownedByMove.includes(setting),
   );
   const currentValueOf = (setting: string) => described.configs.find((each) => each.name === setting)?.value ?? null;
   const withheld = differing
@@ -145,7 +158,12 @@ export async function applyConfigs(
       });
     });
   }
-  const extra = [...overrides.keys()].filter((setting) => !(setting in configs) && !ownedByMove.includes(setting));
+  const extra = [...overrides]
+    .filter(
+      ([setting, value]) =>
+        !(setting in configs) && !ownedByMove.includes(setting) && !keepsSeed(topic, setting, value),
+    )
+    .map(([setting]) => setting);
   if (extra.length > 0) {
     const message = `${name} keeps settings that the file does not have: ${extra.join(', ')}`;
     report.warnings.push(project.locate(['topics', name, 'configs'], message));

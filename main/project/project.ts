@@ -22,7 +22,8 @@ export type FileSeedData = {
   readonly kind: 'file';
   readonly path: string;
   readonly choices: FileImportChoices & { readonly isAvroJson?: boolean };
-  read(): Uint8Array;
+  readonly checksum: number;
+  read(): Promise<Uint8Array>;
 };
 
 export type GeneratedSeedData = { readonly kind: 'generate' } & NonNullable<ProjectFileTopic['generate']>;

@@ -5,30 +5,66 @@ import { expandHome } from '../runtime/node/home-path.ts';
 import { mapBrokerEnginePath } from '../core/settings/broker-engine.ts';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { maxProjectFileLength } from '../contract/project-source.ts';
+import { assertDefined } from '../core/assert.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import { decodeTextFile } from '../serde/file-text.ts';
 import { crc32c } from '../wire/records/crc32c.ts';
 import { loadProject, loadSchema } from './load-project.ts';
+import { isFolderStalled, readFileWithoutBlocking } from './project-disk.ts';
+import { parseProjectFile } from './project-file.ts';
 import { findProjectOrigin } from './project-origin.ts';
+import { listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema } from './project.ts';
 
 /** A larger file is refused unread. It cannot be within the limit of any format, even at four bytes per character. */
 const textFileBytesMax = 16 * maxProjectFileLength;
 
+/** Accepts backslashes, so that a file written on Windows works on every system. */
+const resolveBeside = (projectFile: string, file: string): string =>
+  resolve(dirname(resolve(projectFile)), file.replaceAll('\\', '/'));
+
 /** Throws ClusterError or ProjectFileError. */
 export function readProject(disk: Disk, path: string): Project {
+  return buildProject(path, readTextFile(disk, path), (file) => readExistingFile(disk, file));
+}
+
+/** Like `readProject`, for a process that must keep responding while the project's folder stalls. */
+export async function readProjectWithoutBlocking(path: string): Promise<Project> {
+  const bytes = await readFileWithoutBlocking(resolve(path), textFileBytesMax).catch((error: unknown) => {
+    throw isFolderStalled(error) ? error : buildReadError(path, error);
+  });
+  const text = decodeTextFile(bytes);
+  const files = new Map<string, Uint8Array | Error>();
+  for (const named of listTopicPaths(parseProjectFile(text, path).file)) {
+    const file = resolveBeside(path, named.path);
+    const content = await readFileWithoutBlocking(file).catch((error: Error) => error);
+    if (isFolderStalled(content)) throw content;
+    files.set(file, content);
+  }
+  try {
+    return buildProject(path, text, (file) => {
+      const content = assertDefined(files.get(file), 'a file that the project names');
+      if (content instanceof Error) throw content;
+      return content;
+    });
+  } finally {
+    // The project outlives this call, and must not keep its seeds in memory.
+    files.clear();
+  }
+}
+
+function buildProject(path: string, text: string, readFile: (absolutePath: string) => Uint8Array): Project {
   const directory = dirname(resolve(path));
-  // Accept backslashes, so that a file written on Windows works on every system.
-  const resolveTopicPath = (file: string) => resolve(directory, file.replaceAll('\\', '/'));
-  const text = readTextFile(disk, path);
+  const resolveTopicPath = (file: string) => resolveBeside(path, file);
   const checksums = new Map<string, number>();
   const read = (file: string): Uint8Array => {
-    const bytes = readExistingFile(disk, resolveTopicPath(file));
+    const bytes = readFile(resolveTopicPath(file));
     checksums.set(resolveTopicPath(file), crc32c(bytes));
     return bytes;
   };
-  const project = loadProject({ where: path, text, read });
+  const readAgain = (file: string) => readFileWithoutBlocking(resolveTopicPath(file));
+  const project = loadProject({ where: path, text, read, readAgain });
   const engine =
     project.cluster.engine &&
     mapBrokerEnginePath(project.cluster.engine, (given) => resolve(directory, expandHome(given)));
@@ -73,9 +109,12 @@ export function readTextFile(disk: Disk, path: string): string {
   try {
     return decodeTextFile(readExistingFile(disk, resolve(path), textFileBytesMax));
   } catch (error) {
-    throw new ClusterError('FILE_NOT_READ', `${path} can't be read: ${errorMessage(error)}`, null, error);
+    throw buildReadError(path, error);
   }
 }
+
+const buildReadError = (path: string, error: unknown): ClusterError =>
+  new ClusterError('FILE_NOT_READ', `${path} can't be read: ${errorMessage(error)}`, null, error);
 
 function readExistingFile(disk: Disk, path: string, bytesMax?: number): Uint8Array {
   if (disk.isDirectory(path)) throw new Error(`${path} is a directory`);

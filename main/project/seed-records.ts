@@ -60,7 +60,7 @@ export async function openSeedRecordSource(
   if (seed === null) return () => [];
   try {
     if (seed.kind === 'generate') return generatedRecords(seed, schemas);
-    const source = { blob: new Blob([seed.read().slice()]), fileName: seed.path };
+    const source = { blob: new Blob([(await seed.read()).slice()]), fileName: seed.path };
     const { isAvroJson } = seed.choices;
     const jsonEncoding = isAvroJson === undefined ? 'unknown' : isAvroJson ? 'avro' : 'plain';
     const forFile = (schema: RegisteredSchema | null) => schema && ({ ...schema, jsonEncoding } as const);
@@ -85,11 +85,14 @@ export async function openSeedRecordSource(
   }
 }
 
-/** Throws ClusterError if the topic's seed could not be written. */
-export async function validateSeed(project: Project, topic: ProjectTopic): Promise<void> {
+/** Throws ClusterError if the topic's seed is invalid. The returned records have made-up schema ids. */
+export async function validateSeed(project: Project, topic: ProjectTopic): Promise<SeedRecordSource> {
   // The schemas may not be registered yet, and their ids do not affect the validation.
   const unregistered = (schema: ProjectTopicSchema | null) => schema && { ...schema, id: 1 };
-  await openSeedRecordSource(project, topic, { key: unregistered(topic.keySchema), value: unregistered(topic.schema) });
+  return openSeedRecordSource(project, topic, {
+    key: unregistered(topic.keySchema),
+    value: unregistered(topic.schema),
+  });
 }
 
 function generatedRecords(

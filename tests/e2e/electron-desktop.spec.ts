@@ -253,10 +253,12 @@ test('opening a project’s folder starts its cluster, and a bar offers to apply
 
   write('refunds: {}');
   const bar = page.getByRole('region', { name: 'Project file' });
-  await expect(bar).toContainText('highwater.yaml changed. It adds refunds. It no longer lists coupons, which stays.');
+  await expect(bar).toContainText(
+    'highwater.yaml differs from the cluster. It adds refunds. It no longer lists coupons, which stays.',
+  );
   await bar.getByRole('button', { name: 'Dismiss' }).click();
   await expect(bar).toBeHidden();
-  await page.getByRole('button', { name: /shop · changed$/ }).click();
+  await page.getByRole('button', { name: /shop · differs$/ }).click();
   await bar.getByRole('button', { name: 'Apply' }).click();
   await expect(page.getByText('Applied highwater.yaml: created topic refunds.')).toBeVisible();
   await expect(bar).toBeHidden();

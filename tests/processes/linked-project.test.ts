@@ -152,10 +152,67 @@ describe('a linked project', { timeout: 120_000 }, () => {
     expect(readRow().report?.changes).toContain('added 1 ACL');
   });
 
+  test('offers a deleted topic again, although the file has not changed', async () => {
+    await handlers()['topics.delete']({ topics: ['refunds'] });
+    const changes = await waitForChanges('adds refunds');
+    expect(changes.undismissed).toHaveLength(1);
+    await apply(changes);
+  });
+
+  test('names a topic that cannot be created, and applies the others', async () => {
+    writeProject('order.events: {}');
+    await apply(await waitForChanges('order.events'));
+    writeProject('order_events: {}, good: {}');
+    const changes = await waitForChanges('adds good');
+    expect(changes.notes[0]).toMatch(
+      /^order_events can’t be created: .* collides with existing topic: order\.events\.$/,
+    );
+    const { token } = await handlers()['cluster.previewClean']({});
+    await expect(handlers()['cluster.clean']({ token, deletedTopics: [] })).rejects.toThrow('nothing was deleted');
+    const report = await apply(changes);
+    expect([report.changes, report.warnings[0]]).toEqual([['created topic good'], expect.stringContaining('collides')]);
+    expect(readRow().project?.changes?.undismissed).toEqual([]);
+  });
+
+  test('says what it has done if Apply fails part of the way', async () => {
+    writeProject('late: { seed: orders.jsonl, configs: { max.message.bytes: 1 } }');
+    await expect(apply(await waitForChanges('adds late'))).rejects.toThrow(/Before that, Apply created topic late\b/);
+  });
+
+  test('refuses Start clean if a seed is too large or its schema is incompatible', async () => {
+    await expect(handlers()['cluster.previewClean']({})).rejects.toThrow('is larger than max.message.bytes');
+    writeFileSync(join(folder, 'refund.avsc'), '"int"');
+    writeProject('refunds: { schema: refund.avsc, generate: { count: 1 } }');
+    await expect(handlers()['cluster.previewClean']({})).rejects.toThrow(
+      'incompatible with version 1 of refunds-value',
+    );
+    expect((await waitForChanges('incompatible')).actions).toEqual([]);
+  });
+
   test('is updated by an upload after a preview', async () => {
     const upload = { fileName: 'highwater.yaml', text: 'topics: { uploaded: {} }', files: [] };
     const { token, actions } = await handlers()['project.preview']({ upload });
     expect(actions).toEqual(['adds uploaded']);
     expect((await handlers()['project.apply']({ token, upload })).changes).toEqual(['created topic uploaded']);
+  });
+
+  test('gets the file’s number of brokers from a wipe, and other replicas from Start clean', async () => {
+    const write = (factor: number) =>
+      writeFileSync(
+        file,
+        `name: shop\ncluster: { brokers: 2 }\ntopics: { orders: { partitions: 2, replicationFactor: ${factor} } }`,
+      );
+    write(1);
+    await app.handlers['workspaces.stop']({ id: 'shop' });
+    await app.handlers['workspaces.reset']({ id: 'shop' });
+    await start();
+    expect(readRow().brokerIds).toEqual([1, 2]);
+    const readOrders = async () =>
+      (await handlers()['cluster.snapshot']({})).view.topics.find(({ topic }) => topic === 'orders');
+    const topicId = assertDefined(await readOrders(), 'the topic').topicId;
+    write(2);
+    const { token } = await handlers()['cluster.previewClean']({});
+    expect((await handlers()['cluster.clean']({ token, deletedTopics: [] })).warnings).toEqual([]);
+    await expect.poll(readOrders).toMatchObject({ topicId, replicationFactor: 2 });
   });
 });

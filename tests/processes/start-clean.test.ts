@@ -98,7 +98,12 @@ test('a reset applies the current file, and moves stopped groups to the new star
   write('seed.jsonl', '{"key":"eur","value":"new seed"}\n');
   writeProject('  wide: { partitions: 2 }\n  refunds: { seed: seed.jsonl }\n');
 
-  expect(await resetNow()).toMatchObject({ deletedRecords: 6, emptiedTopics: 4, warnings: [] });
+  const { warnings, ...result } = await resetNow();
+  expect(result).toMatchObject({ deletedRecords: 6, emptiedTopics: 4 });
+  // The test's own producer is named for as long as its write counts as recent.
+  expect(warnings.filter((each) => !/^topic wide was created again after recent use by producer /.test(each))).toEqual(
+    [],
+  );
   for (const topic of ['orders', 'rates', 'refunds']) expect(await valuesOf(topic)).toEqual(['new seed']);
   expect([await valuesOf('scratch'), await valuesOf('connect-offsets')]).toEqual([[], ['old']]);
   expect([await overridesOf('orders'), await overridesOf('rates')]).toEqual([[], ['cleanup.policy=compact']]);
@@ -131,13 +136,20 @@ test('the seeds wait for a lagging consumer that would skip them', async () => {
   expect(received).toEqual(['first', 'new seed', 'later']);
 });
 
-test('a running group is named if its topic must be created again', async () => {
+test('a running group and a producer are named if their topic must be created again', async () => {
   const member = await ShareMember.join(cluster.ready.bootstrap, 'workers', 'wide');
   onTestFinished(() => member.leave());
   await eventually('the group lists wide', async () => (await findGroup('workers'))?.partitions.length === 2);
   writeProject('  wide: { partitions: 1 }\n');
+  const producer = await startRetryingProducer(kafka());
+  onTestFinished(() => producer.disconnect());
+  await eventually('the preview names both', async () => {
+    await producer.send({ topic: 'wide', messages: [{ value: 'running', partition: 0 }] });
+    const { topics } = await request('cluster.previewClean', {});
+    return topics.some(({ clients }) => /^producer .*,group workers$/.test(clients?.join() ?? ''));
+  });
   expect((await resetNow()).warnings).toEqual([
-    expect.stringMatching(/^topic wide was created again.* group workers were running;/),
+    expect.stringMatching(/^topic wide was created again.* group workers;/),
   ]);
 });
 
@@ -176,12 +188,13 @@ test('the start after a killed reset reports it, and restores the cleanup policy
   expect(await valuesOf('rates')).toEqual(['new seed']);
 });
 
-test('a start restores a cleanup policy that a reset had left changed', async () => {
+test('a start with the project file restores a cleanup policy that a reset had left changed', async () => {
   const topicId = (await fetchRunningClusterView(dataDir)).topics.find(({ topic }) => topic === 'rates')?.topicId;
   const set = { 'cleanup.policy': 'compact,delete' };
   await request('topic.alterConfigs', { topic: 'rates', set, unset: [], validateOnly: false });
   await cluster.down();
   write('data/highwater/cleanup-policies.json', JSON.stringify([{ topic: 'rates', topicId, policy: 'compact' }]));
-  cluster = await up();
+  cluster = await up('--file', join(directory.path, 'highwater.yaml'));
+  expect(cluster.output).not.toContain('is not applied');
   expect(await overridesOf('rates')).toEqual(['cleanup.policy=compact']);
 });

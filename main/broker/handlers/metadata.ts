@@ -136,7 +136,9 @@ function missingTopics(options: MetadataHandlerOptions, request: MetadataRequest
   return names.map((name) => {
     const isValid = findTopicNameError(name) === null;
     const refusal = isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
-    const errorCode = errors?.get(name) ?? refusal;
+    // Start clean is replacing a held topic. librdkafka would fail the next send to an unknown one, but waits for a leader.
+    const isHeld = options.autoTopicCreation.isHeld(name);
+    const errorCode = isHeld ? ErrorCode.LEADER_NOT_AVAILABLE : (errors?.get(name) ?? refusal);
     return { errorCode, name, isInternal: isInternalTopic(name), topicAuthorizedOperations };
   });
 }

@@ -46,6 +46,10 @@ export class AutoTopicCreation {
     this.#holds = holds;
   }
 
+  isHeld(name: string): boolean {
+    return this.#holds?.has(name) === true;
+  }
+
   /** Starts creating the topics, and immediately returns the error code to send to the client for each one. */
   request(names: readonly string[]): ReadonlyMap<string, number> {
     const errors = new Map<string, number>();
@@ -54,7 +58,7 @@ export class AutoTopicCreation {
       const isValid = findTopicNameError(name) === null;
       errors.set(name, isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION);
       if (!isValid || this.#inFlight.has(name) || this.#inFlight.size >= inFlightMax) continue;
-      if (this.#holds?.has(name) === true) continue;
+      if (this.isHeld(name)) continue;
       this.#inFlight.add(name);
       wanted.push(name);
     }

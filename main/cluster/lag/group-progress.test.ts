@@ -34,7 +34,16 @@ function observe(seconds: number, offsetsAt: (second: number) => readonly Offset
         const lag = logEndOffset - committedOffset;
         const deleted = start > committedOffset ? { deletedUnread: start - committedOffset } : {};
         const memberId = hasMembers ? (options.ownerAt?.(second, partition) ?? 'a') : null;
-        return { topic: 'orders', partition, committedOffset, logEndOffset, lag, memberId, ...deleted };
+        return {
+          topic: 'orders',
+          partition,
+          committedOffset,
+          logStartOffset: start,
+          logEndOffset,
+          lag,
+          memberId,
+          ...deleted,
+        };
       }),
       totalLag: null,
     };
@@ -135,6 +144,13 @@ test('a group has the status "rewound" for a minute after a committed offset dec
     'rewound',
     'catching-up',
   ]);
+});
+
+test('a group that commits records that it had fetched before Start clean is not rewound', () => {
+  const statuses = observe(30, (second) => [
+    second < 10 ? [second, 1000] : [second === 10 ? 1000 : second, 1000, 1000],
+  ]);
+  expect(statuses).not.toContain('rewound');
 });
 
 test.each([

@@ -109,7 +109,10 @@ export class PartitionProgress {
     const waitedMs = this.waitedMs(nowMs);
     const hasAdvanced = position !== null && (before === null ? this.#firstEnd !== null : position > before);
     const isRewound = position !== null && before !== null && position < before;
-    if (isRewound) this.#rewoundAtMs = nowMs;
+    // Start clean moves the offset to the log start. A consumer that still handles the records that it had fetched then
+    // commits an earlier one, although it reads nothing again.
+    const isWithinDeleted = before !== null && before <= (view.logStartOffset ?? -1);
+    if (isRewound && !isWithinDeleted) this.#rewoundAtMs = nowMs;
     if (position !== before) this.#wait = this.#growth = null;
     if (this.#wait === null) this.#handoverAtMs = null;
     else if (view.memberId !== null && view.memberId !== this.#lastOwner) this.#handoverAtMs ??= nowMs;

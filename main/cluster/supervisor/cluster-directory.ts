@@ -64,6 +64,7 @@ type DocumentName =
   | 'applied-project.json'
   | 'last-start.json'
   | 'origin.json'
+  | 'dismissed-changes.json'
   | 'accepted-risks.json'
   | 'accepted-services.json'
   | 'restored.json'

@@ -32,7 +32,7 @@ const managedFilePatterns = [
   {
     folder: 'highwater',
     names:
-      /^((cluster|cluster-backup|connect|running|throttles|offsets|cordons|cleanup-policies|seeds|project|applied-project|last-start|origin|accepted-risks|accepted-services|restored|replicated|issued-ids|known-cluster|jobs|sent-letters|presets|measurements|losses|results|unfinished-clone|clone-checkpoint|clone-job|workspace|secrets|preferences|lag-history|watched-groups|service-work|ephemeral|broker-\d+)\.json(\.tmp)?|broker-\d+(\.log4j2?)?\.properties|(lock|node-\d+\.lock)(\..+)?)$/,
+      /^((cluster|cluster-backup|connect|running|throttles|offsets|cordons|cleanup-policies|seeds|project|applied-project|last-start|origin|dismissed-changes|accepted-risks|accepted-services|restored|replicated|issued-ids|known-cluster|jobs|sent-letters|presets|measurements|losses|results|unfinished-clone|clone-checkpoint|clone-job|workspace|secrets|preferences|lag-history|watched-groups|service-work|ephemeral|broker-\d+)\.json(\.tmp)?|broker-\d+(\.log4j2?)?\.properties|(lock|node-\d+\.lock)(\..+)?)$/,
   },
 ] as const;
 

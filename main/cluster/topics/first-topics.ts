@@ -24,9 +24,12 @@ const anyGroup = 'highwater';
 /** Thrown when the controller rejects a topic for any reason other than that it already exists. */
 export class TopicCreationError extends ClusterError {
   readonly topic: string;
-  constructor(topic: string, code: string, reason: string) {
+  /** The other topics of the same request, which now exist. */
+  readonly created: readonly string[];
+  constructor(topic: string, code: string, reason: string, created: readonly string[]) {
     super(code, `topic ${topic} can't be created: ${reason}`);
     this.topic = topic;
+    this.created = created;
   }
 }
 
@@ -56,6 +59,27 @@ export async function createStartupTopics(
 
 /** Returns the names of the topics that did not exist yet, without waiting for their leaders. */
 export async function createTopics(client: ClusterClient, topics: readonly FirstTopic[]): Promise<readonly string[]> {
+  const results = await requestCreation(client, topics, false);
+  const created = results.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ name }) => name);
+  const failed = results.find(isRefused);
+  if (failed === undefined) return created;
+  const code = errorName(failed.errorCode);
+  throw new TopicCreationError(failed.name, code, failed.errorMessage ?? code, created);
+}
+
+/** Creates nothing. Returns the controller's reason for each topic that it would refuse. */
+export async function findRefusedTopics(
+  client: ClusterClient,
+  topics: readonly FirstTopic[],
+): Promise<ReadonlyMap<string, string>> {
+  const refused = topics.length === 0 ? [] : (await requestCreation(client, topics, true)).filter(isRefused);
+  return new Map(refused.map(({ name, errorCode, errorMessage }) => [name, errorMessage ?? errorName(errorCode)]));
+}
+
+const isRefused = ({ errorCode }: { readonly errorCode: number }): boolean =>
+  errorCode !== ErrorCode.NONE && errorCode !== ErrorCode.TOPIC_ALREADY_EXISTS;
+
+async function requestCreation(client: ClusterClient, topics: readonly FirstTopic[], validateOnly: boolean) {
   const wanted = topics.map(({ name, partitions, replicationFactor, replicaAssignment = [], configs = {} }) => ({
     name,
     // If there is a replica assignment, send −1 for the partition count and the replication factor. Kafka rejects an
@@ -65,14 +89,8 @@ export async function createTopics(client: ClusterClient, topics: readonly First
     assignments: replicaAssignment.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds: [...brokerIds] })),
     configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
   }));
-  const response = await client.sendToController(createTopicsApi, { topics: wanted, timeoutMs }, timeoutMs);
-  const allowed: readonly number[] = [ErrorCode.NONE, ErrorCode.TOPIC_ALREADY_EXISTS];
-  const failed = response.topics.find(({ errorCode }) => !allowed.includes(errorCode));
-  if (failed !== undefined) {
-    const code = errorName(failed.errorCode);
-    throw new TopicCreationError(failed.name, code, failed.errorMessage ?? code);
-  }
-  return response.topics.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ name }) => name);
+  return (await client.sendToController(createTopicsApi, { topics: wanted, timeoutMs, validateOnly }, timeoutMs))
+    .topics;
 }
 
 /** Polls until `findProblem` returns null. On a timeout, throws ClusterError with the last problem that it returned. */

@@ -13,9 +13,12 @@ export const projectEndpointInputs = {
    * request is refused if the preview is outdated.
    */
   'project.apply': v.object({ token: v.string(), upload: v.optional(projectUploadSchema) }),
+  /** Takes entries of `ProjectChanges.undismissed`, and responds when the linked file has been compared again. */
+  'project.dismiss': v.object({ ids: v.array(v.string()) }),
 } as const;
 
 export type ProjectEndpointOutputs = {
   'project.preview': ProjectChanges;
   'project.apply': StartReport;
+  'project.dismiss': null;
 };

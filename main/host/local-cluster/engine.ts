@@ -200,7 +200,7 @@ export class Engine implements LocalOrExternalCluster {
     this.declaredServices = new HostedServices({ ...shared, launch: options, pushes: this.#pushes, readLinked });
     this.#project = new HostedProject({ ...shared, services: this.declaredServices, registry: this.#registry });
     const parts = { project: this.#project, services: this.#services, demo: this.#demo.governor };
-    this.#clean = new HostedClean({ ...shared, ...parts });
+    this.#clean = new HostedClean({ ...shared, ...parts, registry: this.#registry });
     this.#connect = createConnectHandlers(() => readConnectSettingsFile(runtime.disk, this.directory.path), {
       clock: runtime.clock,
       clusterTls: null,
@@ -407,6 +407,10 @@ export class Engine implements LocalOrExternalCluster {
   /** The start's report if a project file was applied, and otherwise null. */
   get projectReport(): ProjectReport | null {
     return this.#options.project === undefined ? null : (this.#report ?? null);
+  }
+
+  get hasProject(): boolean {
+    return this.#project.hasFile;
   }
 
   get projectLink(): ProjectLinkView | undefined {

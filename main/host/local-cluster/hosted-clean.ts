@@ -15,9 +15,11 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { DemoGovernor } from '../../drills/clients/demo-governor.ts';
 import { restoreCleanupPolicies } from '../../project/clean/cleanup-policies.ts';
 import type { CleanContext } from '../../project/clean/start-clean.ts';
+import type { MutableProjectReport, Project } from '../../project/project.ts';
 import { withAwakeClock } from '../../runtime/awake-clock.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import type { HostedProject } from './hosted-project.ts';
+import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import type { LocalClusterHandlers } from './local-cluster-handlers.ts';
 
 type HostedCleanOptions = {
@@ -26,6 +28,7 @@ type HostedCleanOptions = {
   readonly directory: ClusterDirectory;
   readonly jobs: OperationRunner;
   readonly project: HostedProject;
+  readonly registry: HostedSchemaRegistry;
   readonly services: LocalClusterHandlers;
   readonly demo: DemoGovernor;
   readonly handlers: () => EndpointHandlers;
@@ -74,6 +77,11 @@ export class HostedClean {
       const message = `nothing was deleted, because ${other} is not among the topics that the project file does not list`;
       throw new ClusterError('BAD_INPUT', message);
     }
+    const remaining = [...this.#options.supervisor.topicNames().values()].filter(
+      (name) => !input.deletedTopics.includes(name),
+    );
+    (await import('../../project/clean/preview-clean.ts')).requireNoCollision(prepared.preview.created, remaining);
+    const registered = prepared.project === null ? [] : await this.#registerSchemas(prepared.project);
     const result = await jobs.operate({ kind: 'clean' }, async (signal) => {
       // The demo would count the deleted records as lost.
       const resumeDemo = demo.prepareResume();
@@ -95,7 +103,33 @@ export class HostedClean {
     this.#options.supervisor.record({ kind: 'cluster.cleaned', deletedRecords, emptiedTopics });
     this.count++;
     this.onCounted?.();
-    return { ...result, durationMs: Math.round(context.clock.monotonicMs() - startMs) };
+    await project.refreshLink();
+    return {
+      ...result,
+      changes: [...registered, ...result.changes],
+      durationMs: Math.round(context.clock.monotonicMs() - startMs),
+    };
+  }
+
+  /**
+   * Starts the registry and registers the schemas of the seeds before the first deletion, because a preview can foresee
+   * neither a taken port nor a read-only subject. Returns the changes.
+   */
+  async #registerSchemas(project: Project): Promise<string[]> {
+    const { registerTopicSchemas } = await import('../../project/project-schemas.ts');
+    const report: MutableProjectReport = { changes: [], warnings: [] };
+    try {
+      if (project.cluster.schemaRegistry === true)
+        await this.#options.registry.enable(project.cluster.schemaRegistryPort);
+      for (const topic of project.topics.filter(({ seed }) => seed !== null)) {
+        const schemas = await registerTopicSchemas({ project, handlers: this.#options.handlers(), report }, topic);
+        if (schemas === null) throw new ClusterError('BAD_SEED', report.warnings.join('; '));
+      }
+    } catch (error) {
+      if (!(error instanceof ClusterError)) throw error;
+      throw new ClusterError(error.code, `nothing was deleted: ${error.message}`, error.advice, error);
+    }
+    return report.changes;
   }
 
   async #withContext<Result>(use: (context: Omit<CleanContext, 'signal'>) => Promise<Result>): Promise<Result> {

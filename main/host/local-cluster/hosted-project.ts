@@ -1,5 +1,6 @@
 // Applies project files to a local cluster: the cluster's own, and those of programs under test.
 
+import type { ProjectEndpointOutputs } from '../../contract/endpoints/project.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ProjectLinkView } from '../../contract/project-link.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -69,7 +70,7 @@ export class HostedProject {
   /** Returns the present content of the cluster's project file. */
   async readLinked(): Promise<LinkedProject> {
     const { readLinkedProject } = await import('../../project/linked-project.ts');
-    return readLinkedProject(this.#options.runtime.disk, this.#options.directory, this.#launchFile);
+    return readLinkedProject(this.#options.directory, this.#launchFile);
   }
 
   /** Stops a seed with a rate, and waits for its last batch. */
@@ -85,8 +86,21 @@ export class HostedProject {
     });
   }
 
+  /** Whether the cluster is linked to a project file, or was created from an uploaded one. */
+  get hasFile(): boolean {
+    const { runtime, directory } = this.#options;
+    return ['origin.json', 'project.json', 'applied-project.json'].some((name) =>
+      runtime.disk.exists(directory.file(name)),
+    );
+  }
+
   get link(): ProjectLinkView | undefined {
     return this.#follower?.view;
+  }
+
+  /** Brings `link` up to date after a change of the cluster. */
+  async refreshLink(): Promise<void> {
+    await this.#follower?.refresh();
   }
 
   /** Calls `onChange` whenever `link` changes, until the cluster stops. */
@@ -95,9 +109,10 @@ export class HostedProject {
     if (!this.#isStopped) this.#follower ??= updates.follow(onChange);
   }
 
-  updateHandlers(): Pick<EndpointHandlers, 'project.preview' | 'project.apply'> {
+  updateHandlers(): Pick<EndpointHandlers, keyof ProjectEndpointOutputs> {
     return {
       'project.preview': async ({ upload }) => (await this.#loadUpdates()).previewUpload(upload),
+      'project.dismiss': async ({ ids }) => (await this.#loadUpdates()).dismiss(ids),
       'project.apply': async (input) => (await this.#loadUpdates()).apply(input),
     };
   }

@@ -13,17 +13,22 @@ import type { ProjectUpload } from '../../contract/project-source.ts';
 import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
 import { loadUpload, readUploadedProject, saveAppliedUpload } from '../../project/dropped-project.ts';
 import { readLinkedProject } from '../../project/linked-project.ts';
-import { compareProject, type ExistingTopic } from '../../project/project-changes.ts';
+import { compareProject, identifyDifference, type ExistingTopic } from '../../project/project-changes.ts';
 import type { ClusterOptions, ProjectStartOptions } from '../../project/project-launch.ts';
 import { hasChanged, markUnapplied, readProjectLink, summarizeApplied } from '../../project/project-ownership.ts';
 import type { ProjectReport } from '../../project/project-report.ts';
 import type { Project, ProjectTopic } from '../../project/project.ts';
 import { digest, reviewStart } from '../../project/risk-review.ts';
 import { openSeedingProgressStore } from '../../project/seed-progress.ts';
-import type { Runtime } from '../../runtime/runtime.ts';
+import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { describeRetentionCut } from '../start/retention-plan.ts';
 import { validateSeed } from '../../project/seed-records.ts';
-import { hasRecords } from '../start/start-plan.ts';
+import { findRefusedTopics } from '../../cluster/topics/first-topics.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { formatList } from '../../core/text/format.ts';
+import { PresetCatalog } from '../../producers/preset-catalog.ts';
+import { readLogRanges } from '../../project/clean/empty-logs.ts';
+import { dismissChanges, forgetSettledChanges, readDismissed } from '../../project/dismissed-changes.ts';
 import type { HostedSchemaRegistry } from './hosted-schema-registry.ts';
 import type { HostedServices } from './hosted-services.ts';
 import { ProjectFollower } from './project-follower.ts';
@@ -45,7 +50,7 @@ const metadataTimeoutMs = 5000;
 
 export class ProjectUpdates {
   readonly #options: ProjectUpdateOptions;
-  readonly #seedChecks = new Map<string, { readonly version: string; readonly result: Promise<void> }>();
+  readonly #seedChecks = new Map<string, { readonly version: string; readonly result: Promise<unknown> }>();
   #follower: ProjectFollower | null = null;
   /** Settles when the latest request to apply a file has ended. */
   #lastApply: Promise<unknown> = Promise.resolve();
@@ -55,22 +60,30 @@ export class ProjectUpdates {
   }
 
   follow(onChange: () => void): ProjectFollower {
-    const { runtime, directory, services } = this.#options;
+    const { runtime, supervisor, directory, jobs } = this.#options;
     this.#follower = new ProjectFollower({
       clock: runtime.clock,
-      ownFiles: [directory.file('origin.json'), directory.file('seeds.json')],
+      linkFile: directory.file('origin.json'),
+      stampTopics: () => [...supervisor.topicNames().keys()].join(),
       read: () => this.#read(),
       preview: async (project) => {
         // A half-applied file would give a preview of its remainder.
         await this.#lastApply;
-        // Start clean applies the file without its services, and a restart of a service adopts only that part of it.
-        const isChanged =
-          hasChanged(readProjectLink(directory), project) || (await services.compare(project)).actions.length > 0;
-        return isChanged ? (await this.#preview(project)).changes : null;
+        if (jobs.isRunning('clean')) return null;
+        const { changes, ids } = await this.#preview(project);
+        // A missing broker can make a change impossible for a while, which must not end its dismissal.
+        if (supervisor.view.facts.state === 'ready') forgetSettledChanges(directory, ids);
+        return changes;
       },
       onChange,
     });
     return this.#follower;
+  }
+
+  async dismiss(ids: readonly string[]): Promise<null> {
+    dismissChanges(this.#options.directory, ids);
+    await this.#follower?.refresh();
+    return null;
   }
 
   async previewUpload(upload: ProjectUpload): Promise<ProjectChanges> {
@@ -99,10 +112,10 @@ export class ProjectUpdates {
   }
 
   async #apply({ token, upload }: InputOf<'project.apply'>): Promise<ProjectReport> {
-    const { directory, jobs } = this.#options;
+    const { directory, jobs, registry } = this.#options;
     if (jobs.isRunning('clean')) throw new ClusterError('CLUSTER_BUSY', 'Start clean is running', 'wait until it ends');
-    const project = upload === undefined ? this.#requireLinked() : loadUpload(upload);
-    const { changes, review, ofServices } = await this.#preview(project, upload);
+    const project = upload === undefined ? await this.#requireLinked() : loadUpload(upload);
+    const { changes, review, ofServices, refused } = await this.#preview(project, upload);
     if (changes.token !== token) {
       const message = 'the project file or the cluster has changed since the preview, so nothing was applied';
       throw new ClusterError('PROJECT_CHANGED', message, 'check the new preview, and apply it');
@@ -110,13 +123,29 @@ export class ProjectUpdates {
     review?.save(true);
     const { origin } = project;
     const owner = origin && { file: origin.file, checksum: origin.checksum, confirmedAccess: [] };
-    const report = await this.#options.apply({
-      project: await this.#prepareCluster(project),
-      claim: owner && { owner, protectsRecords: false, needsRestart: changes.restartSettings.length > 0 },
-    });
-    if (upload !== undefined) saveAppliedUpload(directory, upload);
-    else await this.#options.services.apply(project, ofServices?.question?.token);
-    return { changes: [...(report?.changes ?? []), ...(ofServices?.done ?? [])], warnings: report?.warnings ?? [] };
+    const topics = project.topics.filter(({ name }) => !refused.has(name));
+    const done: string[] = [];
+    try {
+      const hadRegistry = registry.handlers !== null;
+      const prepared = await this.#prepareCluster({ ...project, topics });
+      if (!hadRegistry && registry.handlers !== null) done.push('started the schema registry');
+      const report = await this.#options.apply({
+        project: prepared,
+        claim: owner && { owner, protectsRecords: false, needsRestart: changes.restartSettings.length > 0 },
+        changes: done,
+      });
+      if (upload !== undefined) saveAppliedUpload(directory, upload);
+      else await this.#options.services.apply(project, ofServices?.question?.token);
+      const refusals = [...refused].map(([name, reason]) =>
+        project.locate(['topics', name], `topic ${name} can't be created: ${reason}`),
+      );
+      return { changes: [...done, ...(ofServices?.done ?? [])], warnings: [...refusals, ...(report?.warnings ?? [])] };
+    } catch (error) {
+      if (done.length === 0 || !(error instanceof ClusterError || error instanceof NetworkError)) throw error;
+      const message = `${errorMessage(error).replace(/\.$/, '')}. Before that, Apply ${formatList(done)}`;
+      if (error instanceof NetworkError) throw new ClusterError('CLUSTER_UNREACHABLE', message, null, error);
+      throw new ClusterError(error.code, message, error.advice, error);
+    }
   }
 
   /** Starts the registry if the project needs one. Returns the project without ACLs that must wait for an authorizer. */
@@ -128,32 +157,21 @@ export class ProjectUpdates {
   }
 
   #read() {
-    const { runtime, directory, launchFile } = this.#options;
-    return readLinkedProject(runtime.disk, directory, launchFile());
+    const { directory, launchFile } = this.#options;
+    return readLinkedProject(directory, launchFile());
   }
 
-  #requireLinked(): Project {
-    const linked = this.#read();
+  async #requireLinked(): Promise<Project> {
+    const linked = await this.#read();
     if (linked.kind === 'invalid') throw linked.error;
     if (linked.kind === 'valid') return linked.project;
     throw new ClusterError('NO_PROJECT', 'the cluster has no project file', 'open its highwater.yaml in the app');
   }
 
   async #preview(project: Project, upload?: ProjectUpload) {
-    const { runtime, supervisor, directory, registry, handlers, given } = this.#options;
+    const { directory, supervisor, given } = this.#options;
     const { topology } = supervisor;
-    const uploaded = upload && readUploadedProject(directory);
-    const { cuts, ...comparison } = await compareProject(project, {
-      topology,
-      topics: await this.#readTopics(),
-      hasRegistry: registry.handlers !== null,
-      handlers: handlers(),
-      seeds: openSeedingProgressStore(directory),
-      validateSeed: (topic) => this.#validateSeed(project, topic),
-      hasRecords: (topic) => hasRecords(runtime.disk, directory, topic),
-      given,
-      applied: uploaded ? summarizeApplied(uploaded) : readProjectLink(directory)?.applied,
-    });
+    const { cuts, ids: ofCluster, refused, ...comparison } = await this.#compare(project, upload);
     // An upload names no path, and none of its cluster settings is applied, so it has no risks.
     const engine = given.engine && brokerEngineNameOf(given.engine);
     const review = upload ? null : await reviewStart(directory, project, engine, topology.advertise !== undefined);
@@ -166,32 +184,65 @@ export class ProjectUpdates {
       ...(ofServices?.question && { runsServices: true as const }),
     };
     const token = digest([upload ?? project.origin?.digest, review?.token, preview]);
-    return { changes: { ...preview, token }, review, ofServices };
+    const ofServiceActions = (ofServices?.actions ?? []).map((each) => identifyDifference(each, project.services));
+    const ids = [...ofCluster, ...ofServiceActions];
+    const dismissed = readDismissed(directory);
+    const undismissed = ids.filter((id) => !dismissed.has(id));
+    return { changes: { ...preview, token, undismissed }, ids, refused, review, ofServices };
+  }
+
+  async #compare(project: Project, upload: ProjectUpload | undefined) {
+    const { runtime, supervisor, directory, registry, handlers, given } = this.#options;
+    const { topology } = supervisor;
+    const uploaded = upload && readUploadedProject(directory);
+    const link = readProjectLink(directory);
+    const client = new ClusterClient({ runtime, bootstrap: brokerEndpoints(topology), clientId: 'highwater' });
+    try {
+      const topics = await readTopics(client);
+      const missing = project.topics.filter(({ name }) => !topics.has(name));
+      const refused = await findRefusedTopics(client, missing);
+      const comparison = await compareProject(project, {
+        topology,
+        topics,
+        refused,
+        hasRegistry: registry.handlers !== null,
+        hasPresets: new PresetCatalog(directory).hasProjectPresets(project.presets),
+        handlers: handlers(),
+        seeds: openSeedingProgressStore(directory),
+        validateSeed: (topic) => this.#validateSeed(project, topic),
+        hasRecords: async (topic) => (await readLogRanges(client, [topic])).some(({ start, end }) => start < end),
+        given,
+        applied: uploaded ? summarizeApplied(uploaded) : link?.applied,
+        isAppliedByRestart: hasChanged(link, project),
+      });
+      return { ...comparison, refused };
+    } finally {
+      client.close();
+    }
   }
 
   /** The preview is renewed every few seconds, so a seed is parsed only once for each version of the files. */
-  #validateSeed(project: Project, topic: ProjectTopic): Promise<void> {
+  async #validateSeed(project: Project, topic: ProjectTopic): Promise<void> {
     const version = project.origin?.digest;
-    if (version === undefined) return validateSeed(project, topic);
+    const validate = async () => void (await validateSeed(project, topic));
+    if (version === undefined) return validate();
     const known = this.#seedChecks.get(topic.name);
-    const check = known?.version === version ? known : { version, result: validateSeed(project, topic) };
+    const check = known?.version === version ? known : { version, result: validate() };
     this.#seedChecks.set(topic.name, check);
-    return check.result;
-  }
-
-  async #readTopics(): Promise<Map<string, ExistingTopic>> {
-    const { runtime, supervisor } = this.#options;
-    const client = new ClusterClient({
-      runtime,
-      bootstrap: brokerEndpoints(supervisor.topology),
-      clientId: 'highwater',
+    await check.result.catch((error: unknown) => {
+      // Any other failure, such as a file that was being replaced, says nothing about this version.
+      if (!(error instanceof ClusterError && error.code === 'BAD_SEED')) this.#seedChecks.delete(topic.name);
+      throw error;
     });
-    const { topics } = await client.metadata(metadataTimeoutMs).finally(() => client.close());
-    return new Map(
-      topics.map(({ name, topicId, partitions }) => {
-        const ordered = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
-        return [name ?? '', { topicId, assignment: ordered.map(({ replicaNodes }) => replicaNodes) }];
-      }),
-    );
   }
+}
+
+async function readTopics(client: ClusterClient): Promise<Map<string, ExistingTopic>> {
+  const { topics } = await client.metadata(metadataTimeoutMs);
+  return new Map(
+    topics.map(({ name, topicId, partitions }) => {
+      const ordered = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
+      return [name ?? '', { topicId, assignment: ordered.map(({ replicaNodes }) => replicaNodes) }];
+    }),
+  );
 }

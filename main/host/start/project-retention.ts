@@ -33,7 +33,7 @@ export function holdRetentionCuts(
   // The claim already withholds such settings from a cluster that may belong to another project.
   if (stored === null || !directory.hasData || claim?.protectsRecords === true) return null;
   let cached: StoredMetadata | undefined;
-  const metadata = () => (cached ??= readStoredMetadata(disk, directory.path, stored.configs['metadata.log.dir']));
+  const metadata = () => (cached ??= readStoredMetadata(disk, directory, stored.configs['metadata.log.dir']));
   // An option is the user's own choice, so it counts as already applied.
   const before = { ...stored, configs: { ...stored.configs, ...given?.configs } };
   const after = { ...stored, configs: { ...stored.configs, ...options.configs } };

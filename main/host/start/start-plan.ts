@@ -35,7 +35,7 @@ export function planStart(disk: Disk, prepared: PreparedCluster, options: Engine
   const isNew = !directory.hasData;
   // Most starts need nothing from the metadata log, so it is read on demand.
   let cached: StoredMetadata | undefined;
-  const metadata = () => (cached ??= readStoredMetadata(disk, directory.path, after.configs['metadata.log.dir']));
+  const metadata = () => (cached ??= readStoredMetadata(disk, directory, after.configs['metadata.log.dir']));
   const users = after.secured?.users ?? {};
   const isRequested = (user: string) =>
     isNew || Object.hasOwn(options.secured?.users ?? {}, user) || before.secured?.users?.[user] !== users[user];

@@ -3,7 +3,7 @@
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { mergeProjectOptions } from '../../project/project-launch.ts';
 import type { Project } from '../../project/project.ts';
-import { readProject } from '../../project/read-project.ts';
+import { readProjectWithoutBlocking } from '../../project/read-project.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { selectLastingOptions, type EngineOptions } from '../local-cluster/engine-options.ts';
 
@@ -32,7 +32,7 @@ export async function readStartSources(
   const options = repeatsLaunch
     ? { ...given, prefersQuickRejoin: launch.prefersQuickRejoin === true }
     : { ...lasting, ephemeral: launch.ephemeral === true };
-  const project = reloadProject(disk, launch);
+  const project = await reloadProject(launch);
   if (project === null) return (await withLinkedProject(disk, options, given)) ?? withDroppedProject(disk, options);
   const isConfirmed = wasDiscarded && launch.project?.claim?.protectsRecords === false;
   const consent = { confirmation: isConfirmed ? 'asked' : undefined } as const;
@@ -56,13 +56,13 @@ async function withLinkedProject(disk: Disk, options: EngineOptions, given: Engi
 
 export async function readLinkedProjectToApply(disk: Disk, directory: ClusterDirectory) {
   if (!disk.exists(directory.file('origin.json'))) return null;
-  return (await import('../../project/linked-project.ts')).readProjectToApply(disk, directory);
+  return (await import('../../project/linked-project.ts')).readProjectToApply(directory);
 }
 
 /** Reads the project file of a launch again. Returns null if it had none, and throws if the file is now invalid. */
-export function reloadProject(disk: Disk, launch: EngineOptions): Project | null {
+export async function reloadProject(launch: EngineOptions): Promise<Project | null> {
   const origin = launch.project?.project.origin;
-  return origin === undefined ? null : readProject(disk, origin.file);
+  return origin === undefined ? null : readProjectWithoutBlocking(origin.file);
 }
 
 /** Adds the project file from which the cluster was created in the app, if it has yet to be applied. */

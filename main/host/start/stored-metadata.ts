@@ -2,7 +2,9 @@
 // runs, because a running broker already applies its retention.
 
 import { configResourceType } from '../../cluster/admin/config-views.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { metadataTopicName } from '../../core/ids.ts';
+import { readSavedPolicies } from '../../project/clean/cleanup-policies.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { decodeMetadataRecord } from '../../wire/protocol/metadata-record-frame.ts';
 import { readBatchRecords } from '../../wire/records/record.ts';
@@ -17,14 +19,21 @@ export type StoredMetadata = {
   credentialsOf(user: string): ReadonlyMap<number, StoredCredential>;
 };
 
-/** `metadataLogDir` is the brokers' `metadata.log.dir`, if they have one. */
-export function readStoredMetadata(disk: Disk, dataDir: string, metadataLogDir: string | undefined): StoredMetadata {
+/**
+ * `metadataLogDir` is the brokers' `metadata.log.dir`, if they have one. A cleanup policy that an interrupted Start clean
+ * has changed is returned with its earlier value, because the start restores that before it applies anything.
+ */
+export function readStoredMetadata(
+  disk: Disk,
+  directory: ClusterDirectory,
+  metadataLogDir: string | undefined,
+): StoredMetadata {
   const replicas =
     metadataLogDir === undefined
-      ? listReplicaDirectories(disk, dataDir, metadataTopicName)
+      ? listReplicaDirectories(disk, directory.path, metadataTopicName)
       : [`${metadataLogDir}/${metadataTopicName}-0`].filter((path) => disk.isDirectory(path));
   // As in an election, the log with the highest epoch and then the highest offset has every committed record.
-  const logs = replicas.map((directory) => readLog(disk, directory));
+  const logs = replicas.map((replica) => readLog(disk, replica));
   const [newest] = logs.toSorted((a, b) => b.epoch - a.epoch || b.endOffset - a.endOffset);
   const topicsById = new Map<string, string>();
   const configs = new Map<string, Map<string, string>>();
@@ -45,6 +54,11 @@ export function readStoredMetadata(disk: Disk, dataDir: string, metadataLogDir: 
       } else if (name === 'UserScramCredentialRecord') entryOf(credentials, value.name).set(value.mechanism, value);
       else if (name === 'RemoveUserScramCredentialRecord') entryOf(credentials, value.name).delete(value.mechanism);
     }
+  }
+  for (const [topicId, policy] of readSavedPolicies(directory)) {
+    const overrides = configsOf(configResourceType.topic, topicsById.get(topicId) ?? '');
+    if (policy === null) overrides.delete('cleanup.policy');
+    else overrides.set('cleanup.policy', policy);
   }
   return { topics: [...topicsById.values()], configsOf, credentialsOf: (user) => entryOf(credentials, user) };
 }

@@ -1,13 +1,17 @@
 // Finds or creates the cluster of a project file that the user opened, and links the two.
 
 import { basename, dirname } from 'node:path';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import { resolveSettings } from '../../cluster/supervisor/resolve-settings.ts';
 import type { ProjectUpload } from '../../contract/project-source.ts';
 import { createWorkspaceFromProject, loadUpload, type WorkspaceFactory } from '../../project/dropped-project.ts';
+import { readLinkedProject } from '../../project/linked-project.ts';
+import { settingsOfProject } from '../../project/project-launch.ts';
 import { locateProjectFile } from '../../project/project-origin.ts';
 import { linkProject, readProjectLink } from '../../project/project-ownership.ts';
 import { readProject } from '../../project/read-project.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import { isSameName, type WorkspaceStore } from './workspace-store.ts';
+import { isSameName, type ClusterNodes, type WorkspaceStore } from './workspace-store.ts';
 
 export { summarizeProject } from '../../project/dropped-project.ts';
 
@@ -48,6 +52,15 @@ export async function openProject(
   for (let number = 2; workspaces.some((each) => isSameName(each.name, name)); number++) name = `${stem} ${number}`;
   return (await createWorkspaceFromProject(project, factoryOf(store, name), (created) => linkProject(created, file)))
     .id;
+}
+
+/** Returns the nodes that a cluster's project file requests. A file that is missing or invalid requests nothing. */
+export async function readProjectNodes(directory: ClusterDirectory): Promise<Partial<ClusterNodes>> {
+  const linked = await readLinkedProject(directory);
+  if (linked.kind !== 'valid') return {};
+  const file = settingsOfProject(linked.project);
+  const { brokers, controllers } = resolveSettings({ options: {}, file, stored: null }).definition;
+  return { ...(file.brokers !== undefined && { brokers }), ...(file.controllers !== undefined && { controllers }) };
 }
 
 export function createFromUpload(store: WorkspaceStore, name: string, upload: ProjectUpload) {

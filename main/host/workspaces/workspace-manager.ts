@@ -62,6 +62,8 @@ export type WorkspaceManagerOptions = {
     readonly dataDir: string;
     /** Null if it could not be prepared, which `failHome` explains. */
     readonly cluster: LocalOrExternalCluster | null;
+    /** True if an option of the launch overrides the project file's number of brokers or controllers. */
+    readonly hasNodeOptions?: boolean;
     /** `wasDiscarded` is true while the options of the launch have yet to be applied. */
     reopen(onProgress?: ProgressReceiver, wasDiscarded?: boolean): Promise<LocalOrExternalCluster>;
   };
@@ -390,7 +392,10 @@ export class WorkspaceManager implements AppApi {
         }
         this.#requireStopped(id, 'wipe it');
         this.#requireComplete(id);
-        const freedBytes = await store.reset(id);
+        const keepsNodes = id === this.homeId && this.#options.home.hasNodeOptions === true;
+        const nodes = keepsNodes ? undefined : await (await loadProjects()).readProjectNodes(store.directoryOf(id));
+        this.#requireStopped(id, 'wipe it');
+        const freedBytes = await store.reset(id, nodes);
         if (this.#workspace(id).state === 'failed') await this.#workspace(id).stop();
         return notifyChanged({ freedBytes });
       },

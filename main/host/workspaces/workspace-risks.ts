@@ -24,7 +24,7 @@ export class UnacceptedRisksError extends ClusterError {
 export type LaunchedCluster = {
   readonly ephemeral: boolean;
   /** Reads the launch's project file again, or returns null if there is none. */
-  readonly readProject?: () => Project | null;
+  readonly readProject?: () => Promise<Project | null>;
 };
 
 /** Records the acceptance if `confirmed` is the token of the current risks. Throws UnacceptedRisksError otherwise. */
@@ -40,7 +40,8 @@ export async function requireAcceptedStart(
   // An option of the launch can override the file's engine. Only the stored settings show that, if they exist yet.
   const mayUseKafka = settings.kind === 'local' && (!brokerIds || brokerEngineNameOf(settings.engine) !== 'highwater');
   const engine = mayUseKafka ? 'apache-kafka' : undefined;
-  const project = launched?.readProject?.() ?? (await readLinkedProjectToApply(disk, directory))?.project ?? null;
+  const project =
+    (await launched?.readProject?.()) ?? (await readLinkedProjectToApply(disk, directory))?.project ?? null;
   const review =
     settings.kind === 'external'
       ? reviewConnection(directory, settings)

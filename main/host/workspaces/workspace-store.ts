@@ -63,6 +63,8 @@ export type StoredWorkspace = Omit<WorkspaceFile, 'secrets' | 'connect'> & {
   readonly runningAt?: string | undefined;
 };
 
+export type ClusterNodes = Pick<ClusterDefinition, 'brokers' | 'controllers'>;
+
 /** Adds files to a new workspace. The workspace exists only once this function has returned. */
 export type FillWorkspace = (directory: LockedDirectory) => Promise<void> | void;
 
@@ -343,18 +345,32 @@ export class WorkspaceStore {
 
   /**
    * Deletes the Kafka log directories and the brokers' application logs, and returns the bytes freed. The name, the
-   * settings, the checkpoints and the results of past drills are kept.
+   * settings, the checkpoints and the results of past drills are kept. `nodes` replaces the numbers of brokers and
+   * controllers, which only the data has fixed.
    */
-  async reset(id: string): Promise<number> {
+  async reset(id: string, nodes: Partial<ClusterNodes> = {}): Promise<number> {
     return withLockedDirectory(this.#machine, this.requireListed(id), async (directory, runner) => {
       const freed = this.dataBytes(id);
       const issued = readIssuedIds(directory, directory.readTopology()?.clusterId ?? '');
       const nextProducerId = Math.max(issued.nextProducerId, findNextProducerId(this.#runtime.disk, directory.path));
-      await runner.operate({ kind: 'reset', argument: nextProducerId }, () =>
-        finishReset(this.#runtime, directory, nextProducerId),
-      );
+      // A conflict of ports must be found before anything is deleted.
+      const resized = await this.#resize(id, directory.readTopology(), nodes);
+      await runner.operate({ kind: 'reset', argument: nextProducerId }, () => {
+        // After a kill, the recovery finishes the deletion, and keeps the topology that it finds.
+        if (resized !== null) directory.writeTopology(resized);
+        finishReset(this.#runtime, directory, nextProducerId);
+      });
       return freed;
     });
+  }
+
+  /** Returns null if the cluster already has these numbers of nodes. */
+  async #resize(id: string, known: Topology | null, nodes: Partial<ClusterNodes>): Promise<Topology | null> {
+    if (known === null) return null;
+    const before = definitionOf(known);
+    const after = { ...before, ...nodes };
+    if (after.brokers.length === before.brokers.length && after.controllers === before.controllers) return null;
+    return this.#place(after, known.brokers[0]?.port ?? null, id, known);
   }
 
   async remove(id: string): Promise<void> {

@@ -39,6 +39,11 @@ export async function allowRecordDeletion(context: PolicyContext, topics: readon
   await settleAll(saved.map(({ topic }) => setPolicy(context, topic, temporaryPolicy)));
 }
 
+/** Returns the policies that the next start restores, by the id of their topic. Null means the brokers' default. */
+export function readSavedPolicies(directory: ClusterDirectory): ReadonlyMap<string, string | null> {
+  return new Map(directory.readDocument(fileName, savedSchema)?.map(({ topicId, policy }) => [topicId, policy]));
+}
+
 /** Does nothing unless a Start clean has changed a policy. A topic that was replaced since is left alone. */
 export async function restoreCleanupPolicies(context: PolicyContext): Promise<void> {
   const saved = context.directory.readDocument(fileName, savedSchema);

@@ -12,7 +12,15 @@ export type ExistingTopic = {
   readonly assignment: readonly (readonly number[])[];
 };
 
-export type PlannedTopic = ExistingTopic & { readonly isListed: boolean; readonly recreation: string | null };
+export type PlannedTopic = ExistingTopic & {
+  readonly isListed: boolean;
+  /** The reason why only a new topic can have the file's shape. A new topic can break its running clients. */
+  readonly recreation: string | null;
+  /** The replicas that each partition gets after it has been emptied, or null if they stay. */
+  readonly reassignment: ExistingTopic['assignment'] | null;
+};
+
+export type PlannedBroker = { readonly id: number; readonly rack: string | null };
 
 export type CleanPlan = {
   /** The topics that lose their records. */
@@ -21,30 +29,48 @@ export type CleanPlan = {
   readonly kept: readonly string[];
 };
 
-/** `listed` is null if the cluster has no project file. */
-export function planClean(existing: readonly ExistingTopic[], listed: readonly FirstTopic[] | null): CleanPlan {
+/** `listed` is null if the cluster has no project file. `brokers` are those that can take a replica now. */
+export function planClean(
+  existing: readonly ExistingTopic[],
+  listed: readonly FirstTopic[] | null,
+  brokers: readonly PlannedBroker[],
+): CleanPlan {
   const kept = findConnectTopics(existing.map(({ name }) => name));
   const topics = existing
     .filter(({ name }) => !isInternalOrSchemasTopic(name) && !kept.includes(name))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map((topic) => {
       const wanted = listed?.find(({ name }) => name === topic.name);
-      const recreation = wanted === undefined ? null : findShapeConflict(wanted, topic.assignment);
-      return { ...topic, isListed: listed === null || wanted !== undefined, recreation };
+      const count = topic.assignment.length;
+      const partitions = wanted?.partitions ?? wanted?.replicaAssignment?.length ?? count;
+      const recreation = partitions < count ? `it has ${plural(count, 'partition')} instead of ${partitions}` : null;
+      const reassignment = wanted && recreation === null ? planReplicas(wanted, topic.assignment, brokers) : null;
+      return { ...topic, isListed: listed === null || wanted !== undefined, recreation, reassignment };
     });
   return { topics, kept };
 }
 
-/** Returns the difference from the file that adding partitions cannot remove, or null if there is none. */
-export function findShapeConflict(
-  { replicaAssignment, replicationFactor, partitions = replicaAssignment?.length }: FirstTopic,
+function planReplicas(
+  { replicaAssignment, replicationFactor }: FirstTopic,
   current: ExistingTopic['assignment'],
-): string | null {
-  if (partitions !== undefined && partitions < current.length)
-    return `it has ${plural(current.length, 'partition')} instead of ${partitions}`;
-  if (replicaAssignment !== undefined && current.some((ids, index) => ids.join() !== replicaAssignment[index]?.join()))
-    return 'its replicas are on other brokers than the file says';
-  const factor = current[0]?.length;
-  if (replicationFactor === undefined || replicationFactor === factor) return null;
-  return `its replication factor is ${factor} instead of ${replicationFactor}`;
+  brokers: readonly PlannedBroker[],
+): PlannedTopic['reassignment'] {
+  const planned = current.map((ids, partition) => {
+    const factor = replicationFactor ?? ids.length;
+    return replicaAssignment?.[partition] ?? (factor === ids.length ? ids : resizeReplicas(ids, factor, brokers));
+  });
+  return planned.every((ids, partition) => ids.join() === current[partition]?.join()) ? null : planned;
+}
+
+/** Keeps the first available replicas, and adds the brokers that follow the leader, in other racks if possible. */
+function resizeReplicas(current: readonly number[], factor: number, brokers: readonly PlannedBroker[]): number[] {
+  const chosen = current.flatMap((id) => brokers.find((each) => each.id === id) ?? []).slice(0, factor);
+  const first = brokers.findIndex(({ id }) => id === current[0]) + 1;
+  const ring = [...brokers.slice(first), ...brokers.slice(0, first)];
+  while (chosen.length < Math.min(factor, brokers.length)) {
+    const free = ring.filter((each) => !chosen.includes(each));
+    const inOtherRacks = free.filter(({ rack }) => !chosen.some((each) => each.rack === rack));
+    chosen.push(...[...inOtherRacks, ...free].slice(0, 1));
+  }
+  return chosen.map(({ id }) => id);
 }

@@ -1,22 +1,26 @@
 // Reads everything that Start clean needs, and refuses whatever would fail after records have been deleted.
 
+import { normalizeForCollisionCheck } from '../../broker/controller/topic-names.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { CleanPreview } from '../../contract/clean-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { isExperimentTopic } from '../../contract/ownership.ts';
+import { listServiceWrites, nameWriter } from '../../contract/service-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
+import type { Clock } from '../../runtime/runtime.ts';
 import type { LinkedProject } from '../linked-project.ts';
-import type { Project, ProjectTopic } from '../project.ts';
+import type { Project } from '../project.ts';
 import { digest, rejectLeaks, reviewStart } from '../risk-review.ts';
-import { validateSeed } from '../seed-records.ts';
 import { readLogRanges } from './empty-logs.ts';
 import { planClean, type CleanPlan } from './plan-clean.ts';
+import { validateTopic } from './validate-topic.ts';
 
 export type PreviewContext = {
   readonly client: ClusterClient;
+  readonly clock: Clock;
   readonly directory: ClusterDirectory;
   readonly handlers: EndpointHandlers;
   readonly view: () => ClusterView;
@@ -30,10 +34,8 @@ export type PreparedClean = {
 };
 
 const metadataTimeoutMs = 10_000;
-/** Kafka does not validate a topic whose name exists. */
-const validatedName = 'highwater.validation';
 
-/** Changes nothing. Throws ClusterError if the file is invalid, or if a partition has no leader. */
+/** Changes nothing. Throws ClusterError if the file cannot be applied, or if a partition has no leader. */
 export async function prepareClean(context: PreviewContext): Promise<PreparedClean> {
   const { client, directory } = context;
   const linked = await context.readLinked();
@@ -46,12 +48,16 @@ export async function prepareClean(context: PreviewContext): Promise<PreparedCle
     const sorted = partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
     return [{ name, topicId, assignment: sorted.map(({ replicaNodes }) => replicaNodes) }];
   });
-  const plan = planClean(existing, project?.topics ?? null);
+  const plan = planClean(
+    existing,
+    project?.topics ?? null,
+    facts.brokers.filter(({ process }) => process === 'running'),
+  );
   const listed = project?.topics ?? [];
   const created = listed.filter(({ name }) => !existing.some((each) => each.name === name));
   const review = await reviewStart(directory, project);
   rejectLeaks(review, 'apply the project file first, which asks about that');
-  if (project !== null) await Promise.all(listed.map((topic) => validateTopic(context, project, topic)));
+  if (project !== null) await validateProject(context, project, plan);
   const ranges = await readLogRanges(
     client,
     plan.topics.map(({ name }) => name),
@@ -64,8 +70,9 @@ export async function prepareClean(context: PreviewContext): Promise<PreparedCle
   const shown = [project?.origin?.checksum, risks, plan.topics.map(({ topicId, recreation }) => [topicId, recreation])];
   const preview = {
     file: project && (project.origin?.file ?? 'the uploaded project file'),
-    topics: plan.topics.map(({ name: topic, isListed, recreation }) => {
-      return { topic, records: records.get(topic) ?? 0, isListed, recreation };
+    topics: plan.topics.map(({ name: topic, isListed, recreation, reassignment }) => {
+      const clients = recreation === null ? [] : listRunningClients(facts, topic);
+      return { topic, records: records.get(topic) ?? 0, isListed, recreation, clients, isMoved: reassignment !== null };
     }),
     created: created.map(({ name }) => name),
     seeded: listed.filter(({ name, seed }) => seed !== null && !plan.kept.includes(name)).map(({ name }) => name),
@@ -76,22 +83,55 @@ export async function prepareClean(context: PreviewContext): Promise<PreparedCle
   return { preview, plan, project };
 }
 
-async function validateTopic({ handlers, view }: PreviewContext, project: Project, topic: ProjectTopic): Promise<void> {
-  const { name, configs, replicationFactor = -1, replicaAssignment = [] } = topic;
-  const refuse = (code: string, reason: string): never => {
-    throw new ClusterError(code, project.locate(['topics', name], `topic ${name} can't be applied: ${reason}`));
-  };
-  const unknown = replicaAssignment.flat().find((id) => !view().brokers.some((broker) => broker.id === id));
-  if (unknown !== undefined) refuse('INVALID_REPLICA_ASSIGNMENT', `there is no broker ${unknown}`);
-  // An existing topic with the right replication factor needs no new replicas, so a stopped broker does not matter.
-  const isInPlace = view().topics.some((each) => each.topic === name && each.replicationFactor === replicationFactor);
-  const factor = isInPlace || replicationFactor < 0 ? 1 : replicationFactor;
-  try {
-    if (factor > 1 || Object.keys(configs).length > 0)
-      await handlers['topic.validate']({ topic: validatedName, partitions: 1, replicationFactor: factor, configs });
-  } catch (error) {
-    if (error instanceof ClusterError) refuse(error.code, error.message);
-    throw error;
+/** Throws ClusterError unless every topic of the file can be created, changed and seeded. */
+async function validateProject(context: PreviewContext, project: Project, plan: CleanPlan): Promise<void> {
+  const { handlers, directory, clock } = context;
+  const recreated = plan.topics.find(({ recreation }) => recreation !== null);
+  if (recreated !== undefined && directory.readTopology()?.configs['delete.topic.enable'] === 'false') {
+    const message = `${recreated.name} can't be created again, because delete.topic.enable is false`;
+    throw new ClusterError('TOPIC_DELETION_DISABLED', project.locate(['topics', recreated.name], message));
   }
-  await validateSeed(project, topic);
+  const names = project.topics.map(({ name }) => name);
+  // A collision with an unlisted topic is checked later, because the user can still choose to delete that topic.
+  requireNoCollision(names, names);
+  const { configs } = await handlers['topic.configDefaults']({});
+  const defaults = Object.fromEntries(configs.flatMap(({ name, value }) => (value === null ? [] : [[name, value]])));
+  const validation = { handlers, view: context.view(), project, defaults, nowMs: clock.wallMs() };
+  const findExisting = (name: string) => plan.topics.find((each) => each.name === name);
+  await Promise.all(project.topics.map((topic) => validateTopic(validation, topic, findExisting(topic.name))));
+}
+
+/** Throws ClusterError if Kafka would refuse one of the `created` names because of one of the `remaining` ones. */
+export function requireNoCollision(created: readonly string[], remaining: readonly string[]): void {
+  const byNormalName = Map.groupBy(remaining, normalizeForCollisionCheck);
+  for (const name of created) {
+    const other = byNormalName.get(normalizeForCollisionCheck(name))?.find((each) => each !== name);
+    if (other === undefined) continue;
+    const message = `nothing was deleted, because ${name} can't be created: its name collides with ${other}`;
+    throw new ClusterError(
+      'INVALID_TOPIC_EXCEPTION',
+      message,
+      `delete ${other}, or rename ${name} in the project file`,
+    );
+  }
+}
+
+/** Names the clients that read a topic now, and those that have written to it recently and are not known to have exited. */
+export function listRunningClients(view: ClusterView, topic: string): string[] {
+  const exited = new Set(view.services?.flatMap(({ name, exitedMs }) => (exitedMs === null ? [] : name)));
+  const writers = listServiceWrites(view).filter(
+    (each) => each.topic === topic && each.isFinishedCommand !== true && !exited.has(nameWriter(each)),
+  );
+  const groups = view.groups.filter(
+    ({ members, partitions }) => members.length > 0 && partitions.some((each) => each.topic === topic),
+  );
+  const readers = (view.readers ?? []).filter(({ topics }) => topics.includes(topic));
+  const names = [
+    ...writers.map((each) => `producer ${nameWriter(each) || 'without an id'}`),
+    ...groups.map(({ groupId }) => `group ${groupId}`),
+    ...readers.flatMap(({ groupId, clientIds }) =>
+      groupId === null ? clientIds.map((id) => `consumer ${id}`) : `group ${groupId}`,
+    ),
+  ];
+  return [...new Set(names)];
 }

@@ -7,24 +7,24 @@ import { pollUntil } from '../../cluster/client/poll-until.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { throttledReplicasConfigs } from '../../cluster/topics/move-throttle.ts';
 import type { CleanResult } from '../../contract/clean-views.ts';
-import { isOpenTransactionState, type TransactionView } from '../../contract/endpoints/transactions.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { partitionName } from '../../core/ids.ts';
 import { formatList, plural } from '../../core/text/format.ts';
-import { NetworkError, type Clock } from '../../runtime/runtime.ts';
+import { NetworkError } from '../../runtime/runtime.ts';
 import type { CleanSeeding } from '../project-launch.ts';
 import type { ProjectReport } from '../project-report.ts';
 import type { MutableProjectReport, Project } from '../project.ts';
 import { forgetSeeds } from '../seed-progress.ts';
 import { allowRecordDeletion, restoreCleanupPolicies } from './cleanup-policies.ts';
+import { CutTransactions } from './cut-transactions.ts';
 import { deleteRanges, readLogRanges, type LogRange } from './empty-logs.ts';
 import { listUnreached, moveGroupToStarts, type FetchLookup, type NewStart } from './group-positions.ts';
-import type { PreparedClean, PreviewContext } from './preview-clean.ts';
+import { moveReplicas } from './move-replicas.ts';
+import { listRunningClients, type PreparedClean, type PreviewContext } from './preview-clean.ts';
 import { recreateTopic, type RecreationContext } from './recreate-topic.ts';
 
 export type CleanContext = PreviewContext & {
-  readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly topicIdOf: (topic: string) => string | null;
   readonly holdCreation: RecreationContext['holdCreation'];
@@ -37,7 +37,6 @@ export type CleanContext = PreviewContext & {
 /** A consumer that keeps up gets this long to fetch the last records, so that it never sees an offset out of range. */
 const catchUpMs = 1000;
 const reachStartMs = 10_000;
-const transactionEndMs = 2000;
 /** A rebalance refuses commits for a moment. */
 const commitRetryMs = 2000;
 
@@ -56,11 +55,10 @@ export async function startClean(
   const topicsByGroup = new Map(
     context.listGroups().map(({ groupId, partitions }) => [groupId, new Set(partitions.map(({ topic }) => topic))]),
   );
-  const running = context.listGroups().flatMap(({ groupId, members }) => (members.length > 0 ? groupId : []));
-  const ranges = await readLogRanges(client, names);
+  const transactions = new CutTransactions(async () => (await handlers['transactions.list']({})).transactions);
+  const ranges = await transactions.watch(names, () => readLogRanges(client, names));
   const filled = ranges.filter(({ start, end }) => start < end);
   const emptied = filled.filter(({ topic }) => inPlace.includes(topic));
-  const transactions = await listOpenTransactions(context, inPlace);
   await waitForGroups(context, emptied.map(toEnd), catchUpMs);
   context.signal.throwIfAborted();
   try {
@@ -74,16 +72,22 @@ export async function startClean(
     plan.topics.map(({ topicId }) => topicId),
   );
   if (deletedTopics.length > 0) {
-    const [refusal] = (await handlers['topics.delete']({ topics: [...deletedTopics] })).refused;
+    const remove = async () => handlers['topics.delete']({ topics: [...deletedTopics] });
+    const [refusal] = (await transactions.watch(deletedTopics, remove)).refused;
     if (refusal) throw new ClusterError(refusal.code, `${refusal.topic} was not deleted: ${refusal.message}`);
     report.changes.push(...deletedTopics.map((name) => `deleted topic ${name}`));
   }
   for (const topic of project?.topics ?? []) {
     if (!recreated.includes(topic.name)) continue;
-    await recreateTopic(context, topic);
+    const clients = listRunningClients(context.view(), topic.name);
+    await transactions.watch([topic.name], () => recreateTopic(context, topic));
     report.changes.push(`created topic ${topic.name} again`);
-    const readers = running.filter((groupId) => topicsByGroup.get(groupId)?.has(topic.name));
-    if (readers.length > 0) report.warnings.push(describeRecreation(topic.name, readers));
+    if (clients.length > 0) report.warnings.push(describeRecreation(topic.name, clients));
+  }
+  for (const { name, reassignment } of plan.topics) {
+    if (reassignment === null) continue;
+    await moveReplicas(context, name, reassignment);
+    report.changes.push(`gave ${name} the replicas in the file`);
   }
   const seeded = new Set(project?.topics.flatMap(({ name, seed }) => (seed === null ? [] : name)));
   const settleClients = async (): Promise<void> => {
@@ -95,7 +99,7 @@ export async function startClean(
       .filter(({ topic, offset }) => offset > 0 || seeded.has(topic));
     const [late, open] = await Promise.all([
       waitForGroups(context, awaited, reachStartMs),
-      waitForTransactions(context, transactions, inPlace),
+      transactions.describe(clock, context.signal),
     ]);
     context.signal.throwIfAborted();
     const unmoved = await Promise.all([...topicsByGroup].map(([id, read]) => moveGroup(context, id, read, starts)));
@@ -122,11 +126,11 @@ export async function startClean(
 
 /**
  * A running consumer keeps its offsets in the earlier topic, so neither its fetches nor its commits prove anything. It
- * can also commit those offsets, so a restart alone is not enough.
+ * can also commit those offsets, so a restart alone is not enough. A running producer can reject the new topic's lower leader
+ * epochs, or keep writing to a partition that is gone.
  */
-function describeRecreation(topic: string, groupIds: readonly string[]): string {
-  const groups = `${groupIds.length === 1 ? 'group' : 'groups'} ${formatList(groupIds)}`;
-  return `topic ${topic} was created again while consumers of ${groups} were running; they may now stall or skip records, so stop them, repeat Start clean or "highwater reset", and then start them`;
+function describeRecreation(topic: string, clients: readonly string[]): string {
+  return `topic ${topic} was created again after recent use by ${formatList(clients)}; a client that is still running can stall, fail or skip records, so stop it, repeat Start clean or "highwater reset", and then start it`;
 }
 
 const toStart = ({ topic, partition, start }: LogRange): NewStart => ({ topic, partition, offset: start });
@@ -146,33 +150,6 @@ async function waitForGroups(context: CleanContext, starts: readonly NewStart[],
     const effect = 'with auto.offset.reset=latest it can skip the seeds and other new records, unless you restart it';
     return `group ${groupId} was not seen at the new start of ${where} within ${withinMs / 1000} s; ${effect}`;
   });
-}
-
-async function listOpenTransactions({ handlers }: CleanContext, topics: readonly string[]): Promise<TransactionView[]> {
-  const { transactions } = await handlers['transactions.list']({});
-  return transactions.filter(
-    ({ state, partitions }) => isOpenTransactionState(state) && partitions.some(({ topic }) => topics.includes(topic)),
-  );
-}
-
-/** Returns a warning for each transaction that stays open. It is not aborted, because that would fence its producer. */
-async function waitForTransactions(
-  context: CleanContext,
-  earlier: readonly TransactionView[],
-  topics: readonly string[],
-): Promise<string[]> {
-  let open = earlier;
-  const haveEnded = async (): Promise<boolean> => {
-    open = (await listOpenTransactions(context, topics)).filter(({ transactionalId, startedWallMs }) =>
-      open.some((each) => each.transactionalId === transactionalId && each.startedWallMs === startedWallMs),
-    );
-    return open.length === 0 || context.signal.aborted;
-  };
-  if (open.length > 0) await pollUntil(context.clock, haveEnded, transactionEndMs);
-  return open.map(
-    ({ transactionalId }) =>
-      `the transaction of ${transactionalId} is still open, and its earlier records were deleted; read_committed consumers wait until it ends, or until you fence its producer under Activity → Transactions`,
-  );
 }
 
 /** Returns a warning if the group's offsets could not be moved. */

@@ -4,7 +4,9 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { clusterStatus } from '../../state/cluster-status.ts';
   import { clusterStatusStyles, timingProfileDescriptions } from '../../state/status-styles.ts';
+  import { workspaceStatusStyle } from '../../state/workspace-words.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
+  import RefusalBox from '../../ui/RefusalBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import ClusterName from './ClusterName.svelte';
   import ProjectChip from './project/ProjectChip.svelte';
@@ -18,17 +20,16 @@
   const model = getModel();
   const facts = $derived(model.current.facts);
   const status = $derived(clusterStatus(model.current));
-  const statusStyle = $derived(clusterStatusStyles[status]);
+  const workspace = $derived(page.showsIncidentCluster ? null : page.workspaces.find(page.router.route.workspace));
+  /** The brokers can be healthy although the start has failed, for example on a topic of the project file. */
+  const failed = $derived(workspace?.state === 'failed' ? workspace : null);
+  const statusStyle = $derived(failed ? workspaceStatusStyle(failed) : clusterStatusStyles[status]);
   const name = $derived(
     facts.ephemeral ? 'Ephemeral cluster' : ((facts.dataDir ?? '').split(/[\\/]/).filter(Boolean).at(-1) ?? 'Cluster'),
   );
   const { workspaceActions } = page;
-  const cleanable = $derived(
-    facts.external === null && !page.showsIncidentCluster ? page.workspaces.find(page.router.route.workspace) : null,
-  );
-  const projectLink = $derived(
-    page.showsIncidentCluster ? undefined : page.workspaces.find(page.router.route.workspace)?.project,
-  );
+  const cleanable = $derived(facts.external === null ? workspace : null);
+  const projectLink = $derived(workspace?.project);
   const mac = navigator.platform.startsWith('Mac');
 </script>
 
@@ -80,11 +81,23 @@
   <Button onclick={() => (screen.connectClientOpen = true)}>Connect a client</Button>
   <Button look="quiet" onclick={() => (screen.paletteOpen = true)}>Actions <kbd>{mac ? '⌘' : 'Ctrl'} K</kbd></Button>
 </header>
+{#if failed?.problem}
+  <div class="failure">
+    <RefusalBox
+      title="The start did not finish"
+      refusal={{ code: 'START_FAILED', message: failed.problem, advice: null }}
+    />
+  </div>
+{/if}
 {#if facts.problem}
   <div class="problem" role="alert"><StateGlyph shape="triangle" tone="lost" />{facts.problem}</div>
 {/if}
 
 <style>
+  .failure {
+    flex: none;
+    margin: 10px var(--page-gutter) 0;
+  }
   .header {
     display: flex;
     align-items: center;

@@ -57,6 +57,11 @@
         <input {...props} type="text" bind:value={name} maxlength="60" spellcheck="false" autocomplete="off" />
       {/snippet}
     </Field>
+    {#if workspace.project !== undefined}
+      <p class="note">
+        The copy does not follow {workspace.project.fileName}, so it has that file’s topics only if you copy the data.
+      </p>
+    {/if}
     {#if workspace.settings.kind === 'external'}
       <p class="note">Login and certificates are copied with it.</p>
     {:else if isRunning}

@@ -84,7 +84,10 @@
         </li>
         {#if !isStopped}<li>The cluster stops and starts again. Restart your services afterwards.</li>{/if}
         <li>Settings, ports, checkpoints and drill runs stay. The cluster gets a new cluster id.</li>
-        <li>A project file’s topics and ACLs return when the file is next applied.</li>
+        <li>
+          If the cluster has a project file, it gets that file’s number of brokers, and its topics and ACLs return with
+          the next start.
+        </li>
       </ul>
     {:else if isStopped}
       <p class="note">The cluster is stopped. Start it to see what will be deleted.</p>

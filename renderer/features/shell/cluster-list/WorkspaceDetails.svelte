@@ -129,6 +129,7 @@
       },
       ...racks,
       ...(settings.advertise === undefined ? [] : [{ key: 'Saved address', value: settings.advertise, mono: true }]),
+      ...(workspace.project ? [{ key: 'Project file', value: workspace.project.file, mono: true }] : []),
       ...(dataDir === null ? [] : [{ key: 'Directory', value: dataDir, mono: true }]),
     ];
   });

@@ -1,4 +1,4 @@
-<!-- Offers to apply a changed project file, or notes that the file is missing or invalid. -->
+<!-- Offers to apply a project file that differs from the cluster, or notes that the file is missing or invalid. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import type { ProjectChanges, ProjectLinkView } from '../../../../main/contract/project-link.ts';
@@ -8,7 +8,7 @@
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
-  import { dismissNote, showsNote } from './dismissed-notes.ts';
+  import { closeNote, showsNote } from './dismissed-notes.ts';
   import { summarizeChanges } from './project-words.ts';
   import ProjectChangeList from './ProjectChangeList.svelte';
 
@@ -34,6 +34,15 @@
     isApplying = false;
   }
 
+  async function dismiss(): Promise<void> {
+    const ids = [...(link.changes?.undismissed ?? [])];
+    closeNote(link);
+    if (ids.length === 0) return;
+    await workspaceActions
+      .request('project.dismiss', { ids }, workspace.id)
+      .catch((error: unknown) => notices.refused('The differences could not be dismissed', toDisplayableError(error)));
+  }
+
   async function applyReviewed(changes: ProjectChanges): Promise<void> {
     try {
       await workspaceActions.applyProject(workspace.id, link.fileName, changes);
@@ -52,7 +61,7 @@
       {#if changes === undefined}
         {link.problem} The cluster stays as it is.
       {:else}
-        <strong>{link.fileName} changed.</strong>
+        <strong>{link.fileName} differs from the cluster.</strong>
         {summarizeChanges(changes)}
       {/if}
     </p>
@@ -66,7 +75,7 @@
         <Button look="primary" onclick={() => workspaceActions.restart(workspace)}>Restart</Button>
       {/if}
     {/if}
-    <button type="button" class="close" aria-label="Dismiss" onclick={() => dismissNote(link)}><X size={14} /></button>
+    <button type="button" class="close" aria-label="Dismiss" onclick={dismiss}><X size={14} /></button>
   </section>
 {/if}
 {#if reviewed !== null}

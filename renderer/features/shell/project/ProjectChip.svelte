@@ -1,4 +1,4 @@
-<!-- Shows the folder of the cluster's project file. While a note about the file is dismissed, it brings the note back. -->
+<!-- Shows the folder of the cluster's project file. It opens a note about the file that the bar does not show. -->
 <script lang="ts">
   import type { ProjectLinkView } from '../../../../main/contract/project-link.ts';
   import Chip from '../../../ui/Chip.svelte';
@@ -13,7 +13,7 @@
 
 {#if hasNote(link) && !showsNote(link)}
   <button type="button" data-tip="Show the note about {link.fileName}" onclick={() => restoreNote(link)}>
-    <Chip tone="accent">{folder} · {link.changes ? 'changed' : 'not read'}</Chip>
+    <Chip tone="accent">{folder} · {link.changes ? 'differs' : 'not read'}</Chip>
   </button>
 {:else}
   <Chip tip="This cluster follows&#10;{link.file}">{folder}</Chip>

@@ -5,6 +5,7 @@ import { summarizeChanges } from './project-words.ts';
 const none = {
   token: '',
   actions: [],
+  undismissed: [],
   restartSettings: [],
   unlistedTopics: [],
   notes: [],
@@ -22,7 +23,7 @@ test.each<[Partial<ProjectChanges>, string]>([
     'It adds a, seeds a, and makes 2 more changes. That can delete records.',
   ],
   [{ restartSettings: ['the profile'] }, 'A restart is needed for the profile.'],
-  [{ notes: ['One.', 'Two.', 'Three.'] }, '3 other differences would remain.'],
+  [{ notes: ['One.', 'Two.', 'Three.'] }, 'One. 2 other differences would remain.'],
 ])('summarizes %j', (changes, summary) => {
   expect(summarizeChanges({ ...none, ...changes })).toBe(summary);
 });

@@ -1,7 +1,7 @@
 // Describes the changes of a project file in a few sentences.
 
 import type { ProjectChanges } from '../../../../main/contract/project-link.ts';
-import { capitalize, formatList, plural } from '../../../../main/core/text/format.ts';
+import { formatList, plural } from '../../../../main/core/text/format.ts';
 
 const itemsShownMax = 3;
 
@@ -32,7 +32,7 @@ export function summarizeChanges(changes: ProjectChanges): string {
     retentionCuts.length > 0 && 'That can delete records.',
     unlistedTopics.length > 0 && describeUnlisted(shorten(unlistedTopics, 'topic')),
     restartSettings.length > 0 && describeRestart(shorten(restartSettings, 'setting')),
-    notes.length > 2 ? `${capitalize(plural(notes.length, 'other difference'))} would remain.` : notes.join(' '),
+    notes.length > 2 ? `${notes[0]} ${plural(notes.length - 1, 'other difference')} would remain.` : notes.join(' '),
   ];
   return sentences.filter(Boolean).join(' ');
 }
