@@ -235,7 +235,8 @@ module.exports = {
           // read-project.ts is exempt because it only uses node:path to resolve the paths in a project file.
           '^main/project/read-project\\.ts$',
           // These files work with the user's real project folder, which no simulation opens.
-          '^main/host/(workspaces/open-project|local-cluster/project-follower)\\.ts$',
+          '^main/host/workspaces/open-project\\.ts$',
+          '^main/project/(find-project-file|project-disk)\\.ts$',
           // project-origin.ts follows symbolic links, which the simulated disk does not have.
           '^main/project/project-origin\\.ts$',
           // These files hash the programs that a file names, which only a real cluster can run.

@@ -62,8 +62,6 @@ export type WorkspaceManagerOptions = {
     readonly dataDir: string;
     /** Null if it could not be prepared, which `failHome` explains. */
     readonly cluster: LocalOrExternalCluster | null;
-    /** True if an option of the launch overrides the project file's number of brokers or controllers. */
-    readonly hasNodeOptions?: boolean;
     /** `wasDiscarded` is true while the options of the launch have yet to be applied. */
     reopen(onProgress?: ProgressReceiver, wasDiscarded?: boolean): Promise<LocalOrExternalCluster>;
   };
@@ -387,14 +385,12 @@ export class WorkspaceManager implements AppApi {
         return notifyChanged({ id: copy });
       },
       'workspaces.reset': async ({ id }) => {
-        if (store.get(id).settings.kind === 'external') {
+        if (store.get(id).settings.kind === 'external')
           throw new ClusterError('NEEDS_LOCAL_CLUSTER', 'only local clusters can be reset');
-        }
-        this.#requireStopped(id, 'wipe it');
-        this.#requireComplete(id);
         const keepsNodes = id === this.homeId && this.#options.home.hasNodeOptions === true;
         const nodes = keepsNodes ? undefined : await (await loadProjects()).readProjectNodes(store.directoryOf(id));
         this.#requireStopped(id, 'wipe it');
+        this.#requireComplete(id);
         const freedBytes = await store.reset(id, nodes);
         if (this.#workspace(id).state === 'failed') await this.#workspace(id).stop();
         return notifyChanged({ freedBytes });

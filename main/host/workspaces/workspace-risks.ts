@@ -23,6 +23,8 @@ export class UnacceptedRisksError extends ClusterError {
 /** The cluster that the app was launched with. */
 export type LaunchedCluster = {
   readonly ephemeral: boolean;
+  /** True if an option of the launch overrides the project file's number of brokers or controllers. */
+  readonly hasNodeOptions?: boolean;
   /** Reads the launch's project file again, or returns null if there is none. */
   readonly readProject?: () => Promise<Project | null>;
 };
