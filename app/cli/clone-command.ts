@@ -16,7 +16,8 @@ export const cloneCommandDefinition = {
     [
       '--bootstrap HOST:PORT --to DIR',
       'Creates a local cluster with the brokers, topics, schemas and groups of another one, without changing it. ' +
-        'Start it with "highwater up --data DIR". Repeat the command to resume an interrupted copy of records.',
+        'Start it with "highwater up --data DIR". Repeat the command to resume an interrupted copy of records. ' +
+        'Exit code 1 if it skipped records that could not be masked.',
     ],
     ['--bootstrap HOST:PORT --save FILE', 'Writes the brokers and topics as a project file.'],
   ],

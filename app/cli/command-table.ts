@@ -432,7 +432,7 @@ export const commands = {
       ],
       [
         'list | run NAME|FILE | replay FILE',
-        'Rehearses a failure on a new cluster and prints the verdict. Exit code 1 if an expectation is not met.',
+        'Rehearses a failure on a new cluster and prints the verdict. Exit code 1 if an expectation is not met, and 3 if a file without expectations lost records.',
       ],
       [
         'explore NAME|FILE',

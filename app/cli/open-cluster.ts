@@ -103,6 +103,18 @@ export async function connectToCluster(
   return { cluster, client, target, bootstrap: settings.bootstrap, registryUrl: settings.registry?.url ?? null };
 }
 
+/**
+ * Throws if another cluster responds at a saved connection's address. Any other failure is ignored, because the Connect
+ * workers for which this is called must stay usable while the brokers are down.
+ */
+export async function rejectReplacedCluster(target: ClusterTarget): Promise<void> {
+  if (target.kind === 'local' || (guardSavedConnection(target)?.readClusterId() ?? null) === null) return;
+  const opened = await connectToCluster(target, { readOnly: true, needsView: false }).catch(() => null);
+  const clusterId = opened?.cluster.clusterId ?? null;
+  await opened?.cluster.stop();
+  if (clusterId !== null) requireAcceptedCluster(target, clusterId, null);
+}
+
 /** A local cluster is identified by its directory, so it stays writable after a reset. */
 function requireAcceptedCluster(target: ClusterTarget, clusterId: string, firstClusterId: string | null): void {
   const saved = guardSavedConnection(target);

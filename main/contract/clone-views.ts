@@ -72,7 +72,13 @@ export type CloneReport = CloneSummary & {
   readonly bootstrap: string;
   readonly schemaRegistryUrl: string | null;
   /** The result of copying records, or null if the user did not ask for records. */
-  readonly records: { readonly copied: number; readonly skipped: number; readonly warnings: readonly string[] } | null;
+  readonly records: {
+    readonly copied: number;
+    readonly skipped: number;
+    /** The part of `skipped` that could not be masked safely. Absent in reports of earlier versions. */
+    readonly unmaskable?: number;
+    readonly warnings: readonly string[];
+  } | null;
 };
 
 /** The progress of building a clone. `done` and `total` refer to the current step, not to the whole clone. */

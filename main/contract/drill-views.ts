@@ -394,6 +394,8 @@ export type DrillVerdict = StepFindings &
     readonly failure: string | null;
     /** Whether `failure` is only a stop by the user. Absent without a failure. */
     readonly isStopped?: boolean;
+    /** Present if the run did not pass only because it lost records, and its file has no `expect`. */
+    readonly isLossUnexpected?: true;
     /** Set if something other than the drill changed a node or a fault during the run, which then does not pass. */
     readonly disturbance?: string;
     /** Set if the user had topics on the drill's cluster. All other figures cover only the drill's own clients. */

@@ -25,6 +25,7 @@ import { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { rejectLeaks, reviewOnce, reviewStart } from '../project/risk-review.ts';
 import { describeProjectRisks, readProject, resolvePath } from '../project/read-project.ts';
 import { createProgramPlan, findPlanProblems } from '../drills/program-under-test/program-plan.ts';
+import { failUnexpectedLoss } from '../drills/verdict/unexpected-loss.ts';
 import type { DrillPlan } from '../drills/planning/drill-plan.ts';
 import { holdRetentionCuts } from './start/project-retention.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
@@ -230,10 +231,11 @@ export async function runDrill(
   const found = findDrill(nameOrFile);
   const plan = { ...found, engine: options.engine ?? found.engine };
   const { seed = 1 } = options;
-  if (plan.engine === simulationEngine) return simulateWithScript({ plan, seed }, join(distDirectory(), 'drills'));
+  if (plan.engine === simulationEngine)
+    return failUnexpectedLoss(await simulateWithScript({ plan, seed }, join(distDirectory(), 'drills')), plan);
   await reviewDrill({ ...plan, engine: options.engine === undefined ? plan.engine : undefined }, plan.engine, options);
   const dataDir = makeTemporaryDirectory('highwater-drill-');
-  return runDrillOnFreshCluster({ plan, seed, dataDir, brokerScript: brokerScript() });
+  return failUnexpectedLoss(await runDrillOnFreshCluster({ plan, seed, dataDir, brokerScript: brokerScript() }), plan);
 }
 
 export type ProbeOptions = {
@@ -476,7 +478,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
       const ownEngine = engine.supervisor.topology.engine;
       // The drill runs on this cluster's engine, or on a temporary cluster with the one that it names.
       await reviewDrill(plan, brokerEngineNameOf(ownEngine) === 'highwater' ? plan.engine : ownEngine, requested);
-      return engine.runDrill(nameOrFile, requested.seed ?? 1);
+      return failUnexpectedLoss(await engine.runDrill(nameOrFile, requested.seed ?? 1), plan);
     },
     probe: async (requested) => runProbeOnExistingCluster(engine.drillEnvironment(''), probeSettings(requested)),
     saveCheckpoint: (name, { replace = false } = {}) => request('checkpoints.save', { name, replace }),

@@ -116,6 +116,15 @@ test('a clone has the source’s topics, schemas and masked records, but no secr
   await clone.down();
 });
 
+test('a clone that lacks records because they could not be masked exits with 1', async () => {
+  await output(source, 'topic create notes --partitions 1');
+  await output(source, 'produce notes --format lines', '{"email":"ann@private.test"}\nann@private.test wrote');
+  const options = ['--topics', 'notes', '--records', 'all', '--mask', 'value.email', '--yes', '--json'];
+  const { code, stdout } = await runHighwaterCli('clone', ...asReader, '--to', inScratch('partial'), ...options);
+  expect([code, JSON.parse(stdout).records]).toMatchObject([1, { copied: 1, unmaskable: 1 }]);
+  await output(source, 'topic delete notes --yes');
+});
+
 test('a dry run refuses a misspelled mask path, and lists what stays readable', async () => {
   const args = [...asReader, '--to', inScratch('dry'), '--topics', 'people', '--records', 'all', '--dry-run'];
   const dryRun = (...masks: string[]) => runAndCaptureOutput(cloneCommand, [...args, ...masks]);

@@ -7,6 +7,8 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fetchRunningClusterView } from '../../app/cli/running.ts';
 import { plaintextConnection } from '../../app/cli/target/login-options.ts';
+import { writeConnectSettingsFile } from '../../main/cluster/connect/connect-file.ts';
+import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { serializeWorkspaceFile } from '../../main/host/workspaces/workspace-file.ts';
 import { createTemporaryDirectory, runHighwaterCli, TestCluster } from '../support/cluster.ts';
 
@@ -35,6 +37,13 @@ test('a cluster that has replaced a saved one can be read, and is changed only a
 
   const refusal = { code: 1, stderr: expect.stringContaining(`highwater cluster accept --data ${saved}`) };
   expect(await run('topic delete orders --yes')).toMatchObject(refusal);
+  // The refusal comes before any request to this worker.
+  const worker = { url: 'http://127.0.0.1:1', login: 'none', user: '', readOnly: false } as const;
+  writeConnectSettingsFile(nodeRuntime().disk, saved, {
+    settings: worker,
+    secrets: { password: null, privateKey: null },
+  });
+  expect(await run('connector resume sink')).toMatchObject(refusal);
   expect(await run('topic list')).toMatchObject({ code: 0, stdout: expect.stringContaining('orders') });
   expect(await run('cluster accept')).toMatchObject({ code: 2, stderr: expect.stringContaining('add --yes') });
   expect(await run('cluster accept --yes')).toMatchObject({ code: 0 });
@@ -53,6 +62,24 @@ test('a script must choose the timestamps of a file that retention has passed, b
   expect(await produce()).toMatchObject(refusal);
   expect(JSON.parse((await produce('--new-timestamps')).stdout)).toMatchObject({ written: 2, first: { offset: 0 } });
   expect(JSON.parse((await produce('--keep-timestamps')).stdout)).toMatchObject({ written: 2 });
+});
+
+test('a drill that loses records exits with 3, unless its file expects that', async () => {
+  const [file, junit] = [join(directory.path, 'loses.yaml'), join(directory.path, 'loses.xml')];
+  const drill = `name: loses
+title: The only replica loses power
+topics: { orders: { replicas: [[3]] } }
+producers: { app: { topic: orders, rate: 20 } }
+steps: [wait: 1s, powerOff: broker 3, start: broker 3]
+`;
+  const run = async (text: string) => {
+    writeFileSync(file, text);
+    const options = ['--engine', 'simulation', '--seed', '1', '--json', '--junit', junit];
+    const { code, stdout } = await runHighwaterCli('drill', 'run', file, ...options);
+    return [code, JSON.parse(stdout).verdict.passed, readFileSync(junit, 'utf8').includes('<error')];
+  };
+  expect(await run(drill)).toEqual([3, false, true]);
+  expect(await run(`${drill}expect: { lost: { atLeast: 1 } }`)).toEqual([0, true, false]);
 });
 
 // Only Linux lists its sockets in /proc.

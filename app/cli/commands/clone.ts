@@ -8,6 +8,7 @@ import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-direc
 import { removeIfEmpty } from '../../../main/cluster/supervisor/own-files.ts';
 import { brokersMax as brokersLimit, schemaRegistryPortOffset } from '../../../main/cluster/supervisor/topology.ts';
 import type { CloneReport } from '../../../main/contract/clone-views.ts';
+import { plural } from '../../../main/core/text/format.ts';
 import type { TopicMasking } from '../../../main/records/common/masking-survey.ts';
 import {
   buildClone,
@@ -83,7 +84,10 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
     const lines = [...(report === null ? [] : formatCloneReportLines(report, to ?? '')), ...(project?.lines ?? [])];
     const json = { dataDir: directory?.path ?? null, file: save ?? null, ...(report ?? summary) };
     printResult(io, parsed, { ...json, notInFile: project?.skipped }, lines.join('\n'));
-    return 0;
+    const unmaskable = report?.records?.unmaskable ?? 0;
+    if (unmaskable === 0) return 0;
+    io.note(`highwater: the clone lacks ${plural(unmaskable, 'record')} that could not be masked safely`);
+    return 1;
   });
 }
 

@@ -9,6 +9,7 @@ import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import { parseSubcommand } from '../command-definition.ts';
 import { connectorCommand } from '../connector-command.ts';
 import { confirmChange, printResult, createStdioConsole, type CommandConsole } from '../console.ts';
+import { rejectReplacedCluster } from '../open-cluster.ts';
 import { integerOption } from '../options.ts';
 import { formatConnectorDetails, formatConnectors } from '../output/connectors.ts';
 import type { ArgumentsOf } from '../command-table.ts';
@@ -24,13 +25,15 @@ type Context = {
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('connector', connectorCommand, args);
   const target = await selectKafkaConnectTarget(parsed);
-  if (target.isReadOnly && subcommand !== 'list' && subcommand !== 'describe') {
+  const isChange = subcommand !== 'list' && subcommand !== 'describe';
+  if (target.isReadOnly && isChange) {
     const advice = 'change its settings in the app to allow changes';
     throw new ClusterError('READ_ONLY', `${target.name} is read-only: nothing was changed`, advice);
   }
   const context = { io, parsed, target };
   const [name = ''] = parsed.positionals;
   try {
+    if (isChange && target.cluster !== undefined) await rejectReplacedCluster(target.cluster);
     if (subcommand === 'list') await list(context);
     else if (subcommand === 'describe') await describe(context, name);
     else if (subcommand === 'create') await create(context);

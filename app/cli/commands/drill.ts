@@ -39,6 +39,7 @@ import { commands, type ArgumentsOf } from '../command-table.ts';
 import { brokerScript, drillDirectory, engineOption, printEngineProgress, integerOption } from '../options.ts';
 import { parseArguments } from '../parse-options.ts';
 import { quotePath } from '../output/quote-path.ts';
+import { failUnexpectedLoss } from '../../../main/drills/verdict/unexpected-loss.ts';
 import { summarizeRun, writeRunFiles } from '../output/run-files.ts';
 import { formatTable } from '../output/table.ts';
 import { writeFile } from '../output/write-file.ts';
@@ -179,7 +180,7 @@ async function runSingleDrill(subject: string, parsed: ArgumentsOf<'drill'>): Pr
         onEngineProgress: printEngineProgress,
       }));
   end.release();
-  const exitCode = reportResult(record, parsed);
+  const exitCode = reportResult(failUnexpectedLoss(record, plan), parsed);
   if (playable !== undefined) {
     const drill = { title: plan.title, source: plan.source, seed, changes: [] };
     writeFile(playable, await writePlayablePage([drill], (name) => readBuiltFile(drillDirectory, name)));
@@ -206,6 +207,7 @@ function reportResult(record: DrillRunRecord, parsed: ArgumentsOf<'drill'>): num
   if (parsed.values.json === true) console.log(JSON.stringify(summarizeRun(record)));
   else if (record.verdict !== null) console.log(`\n${format(record.verdict)}\n\nEngine: ${formatRunEngine(record)}`);
   writeRunFiles(record, parsed);
+  if (record.verdict?.isLossUnexpected === true) return 3;
   return record.verdict?.passed === true ? 0 : 1;
 }
 

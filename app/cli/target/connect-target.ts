@@ -1,5 +1,5 @@
 // Selects the Kafka Connect workers for `highwater connector`: those given with --connect, or those saved for a
-// cluster. The command never connects to Kafka, so it also works while the brokers are down.
+// cluster. The command needs no response from Kafka, so it also works while the brokers are down.
 
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
@@ -17,7 +17,7 @@ import { decodeTextFile } from '../../../main/serde/file-text.ts';
 import type { ArgumentsOf } from '../command-table.ts';
 import { UsageError } from '../usage.ts';
 import { parseLoginOptions, parseRouteOptions } from './login-options.ts';
-import { selectTarget, confirmTarget, guardSavedConnection } from './select-target.ts';
+import { selectTarget, confirmTarget, guardSavedConnection, type ClusterTarget } from './select-target.ts';
 
 export type KafkaConnectTarget = {
   /**
@@ -29,6 +29,8 @@ export type KafkaConnectTarget = {
   readonly handlers: ConnectHandlers;
   /** The route of the handlers' requests, which the caller must close. */
   readonly route: SocketRoute | undefined;
+  /** The cluster for which the workers are saved. Absent with --connect. */
+  readonly cluster?: ClusterTarget;
 };
 
 const workerLoginOptions = ['user', 'password-file', 'token-file', 'ca', 'cert', 'key'];
@@ -67,6 +69,7 @@ export async function selectKafkaConnectTarget(parsed: ArgumentsOf<'connector'>)
   };
   return {
     route,
+    cluster: target,
     name: target.name,
     isReadOnly: access.settings.readOnly || connection?.settings.readOnly === true,
     isProduction: connection?.settings.environment === 'production',

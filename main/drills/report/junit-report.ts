@@ -6,6 +6,7 @@ import { stripTerminalCodes } from '../../core/text/terminal-codes.ts';
 import { describeAnswer } from '../../results/words/drill-answer.ts';
 import { escapeMarkup } from '../../results/words/escape-markup.ts';
 import { formatMeasureValue } from '../../results/words/measure-words.ts';
+import { unexpectedLossNote } from '../../results/words/subject-words.ts';
 import { renderWatchText } from './watch-report.ts';
 
 export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
@@ -29,13 +30,18 @@ export function renderJunitReport(runs: readonly DrillRunRecord[]): string {
     }
     const failure =
       verdict === null ? 'no verdict' : verdict.disturbance === undefined ? verdict.failure : verdict.summary;
+    const isLossUnexpected = verdict?.isLossUnexpected === true;
+    if (isLossUnexpected)
+      cases.push(
+        `    <testcase classname="${name}" name="loses no record">${renderError(unexpectedLossNote)}</testcase>`,
+      );
     const ending = failure === null ? '' : renderError(stripTerminalCodes(failure));
     cases.push(`    <testcase classname="${name}" name="runs to its end">${ending}</testcase>`);
     const failures = expectations.filter((each) => !each.passed).length + unmatchedFaults.length;
     const answer = verdict && describeAnswer(verdict);
     const time = (run.elapsedMs / 1000).toFixed(3);
     return [
-      `  <testsuite name="${name}" tests="${cases.length}" failures="${failures}" errors="${failure === null ? 0 : 1}" time="${time}">`,
+      `  <testsuite name="${name}" tests="${cases.length}" failures="${failures}" errors="${failure === null && !isLossUnexpected ? 0 : 1}" time="${time}">`,
       `    <properties><property name="seed" value="${escapeMarkup(run.seed)}"/><property name="engine" value="${escapeMarkup(formatRunEngine(run))}"/></properties>`,
       ...cases,
       ...(answer ? [`    <system-out>${escapeMarkup(`${answer.question} ${answer.sentence}`)}</system-out>`] : []),

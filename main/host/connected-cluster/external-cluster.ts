@@ -267,7 +267,14 @@ export class ExternalCluster implements LocalOrExternalCluster {
     const presets = new PresetCatalog(path === null ? null : new ClusterDirectory(path, runtime.disk)).handlers();
     this.#handlers = guardHandlers(
       { ...this.#ownHandlers(), ...this.#moves.handlers, ...connect, ...presets },
-      { ...options, isReadOnly, client: this.#client, route, refreshView: () => this.#watcher.pollNow() },
+      {
+        ...options,
+        isReadOnly,
+        clock: runtime.clock,
+        client: this.#client,
+        route,
+        refreshView: () => this.#watcher.pollNow(),
+      },
     );
   }
 

@@ -96,7 +96,7 @@ async function connect(overrides: Partial<ExternalClusterOptions> = {}) {
     await produce(name, 10);
     return topicId;
   };
-  return { world, runtime, secrets, connected, url, schemas, save, request, codeOf, produce, createTopic };
+  return { cluster, world, runtime, secrets, connected, url, schemas, save, request, codeOf, produce, createTopic };
 }
 
 test('every change is refused once the saved connection is read-only, edited or deleted, or its cluster is replaced', async () => {
@@ -122,6 +122,16 @@ test('every change is refused once the saved connection is read-only, edited or 
     expect(await codeOf(endpoint)).toBe('CONNECTION_CHANGED');
   }
   await expect(createTopic(topic)).resolves.toBeTypeOf('string');
+});
+
+test('the registry is not changed once another cluster responds, although no poll has noticed that', async () => {
+  const { cluster, world, codeOf } = await connect({ needsView: false });
+  world.kill(1);
+  cluster.clusterId = 'simulated-cluster-id-2';
+  await world.settle(cluster.launch(1, { 'log.dirs': '/other' }), 30_000);
+  await world.runFor(2000);
+  const input = { subject: 'orders-value', kind: 'AVRO', text: '"string"', references: [] };
+  expect(await world.settle(codeOf('schemas.register', input))).toBe('DIFFERENT_CLUSTER');
 });
 
 test('every endpoint is refused if a fact that it is bound to has changed', async () => {
@@ -162,6 +172,8 @@ test('every endpoint is refused if a fact that it is bound to has changed', asyn
         await import('../../core/settings/texts/index.ts');
       }
       const usesRealNetwork = fact === 'schemas' || fact === 'latestVersions';
+      // The cluster's id is verified on the simulated network first.
+      if (usesRealNetwork) await world.runFor(100);
       expect(await (usesRealNetwork ? code : world.settle(code)), `${endpoint} ${fact}`).toBe('PREVIEW_OUTDATED');
     }
   }

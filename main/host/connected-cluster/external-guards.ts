@@ -9,6 +9,8 @@ import type { ExternalSettings } from '../../contract/connection-views.ts';
 import { endpointInputSchemas } from '../../contract/contract.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { SocketRoute } from '../../runtime/node/socket-route.ts';
+import { waitAtMost } from '../../runtime/pause.ts';
+import type { Clock } from '../../runtime/runtime.ts';
 import { readOnlyError, type SavedConnectionGuard } from './saved-connection.ts';
 
 export type ConnectionPermissions = {
@@ -22,6 +24,7 @@ export type ConnectionPermissions = {
 type GuardOptions = ConnectionPermissions & {
   /** Replaces `settings.readOnly`, because the user can allow changes while the connection is open. */
   readonly isReadOnly: () => boolean;
+  readonly clock: Clock;
   readonly client: ClusterClient;
   readonly route: SocketRoute | undefined;
   readonly refreshView: () => Promise<void>;
@@ -29,10 +32,16 @@ type GuardOptions = ConnectionPermissions & {
 type Handler = (input: BoundInput & { readonly skipsPoll?: boolean }) => unknown;
 
 /**
- * Matches the changes that need no Metadata request to verify the cluster's id first. A registry and Connect workers
- * must stay usable while the brokers are down, and every write of records begins with such a request anyway.
+ * Matches the changes that need no Metadata request to verify the cluster's id first, because every write of records
+ * begins with such a request anyway.
  */
-const unverifiedEndpoint = /^(schemas|connect|messages)\./;
+const unverifiedEndpoint = /^messages\./;
+/**
+ * Matches the endpoints of the registry and the Connect workers, which were probably replaced together with their cluster.
+ * They must stay usable while the brokers are down, so the cluster's id is verified only if a broker responds in time.
+ */
+const companionEndpoint = /^(schemas|connect)\./;
+const companionCheckMsMax = 5000;
 
 /**
  * Matches the endpoints for topics, partitions and groups. When such an endpoint makes a change, the cluster's state is
@@ -70,7 +79,14 @@ export function guardHandlers(implementedHandlers: Partial<EndpointHandlers>, op
       if (isChange) requirePermission(endpoint, input, options);
       const verifiesCluster = isChange && !unverifiedEndpoint.test(endpoint);
       const verifyAndRun = async (): Promise<unknown> => {
-        if (verifiesCluster) await client.refresh([]);
+        if (verifiesCluster && companionEndpoint.test(endpoint)) {
+          // The client remembers a different id, so `requirePermission` below refuses the change.
+          await waitAtMost(
+            options.clock,
+            companionCheckMsMax,
+            client.refresh([]).catch(() => undefined),
+          );
+        } else if (verifiesCluster) await client.refresh([]);
         const checked = await requirePreviewedFacts(input, {
           client,
           handlers: guarded,

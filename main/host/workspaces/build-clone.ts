@@ -5,6 +5,7 @@ import { describeNodeCounts } from '../../core/nodes.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { copyRecords } from '../../records/copy/copy-records.ts';
+import { countUnmaskable } from '../../records/copy/copy-result.ts';
 import type { CopyOptions, CopyProgress, CopyResult } from '../../records/copy/copy-types.ts';
 import { freeSpaceAdvice, isDiskFull } from '../../cluster/operations/free-space.ts';
 import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
@@ -117,7 +118,12 @@ export async function buildClone(options: CloneBuildOptions): Promise<CloneRepor
     notes: [...summary.notes, ...(copy === null ? [] : notesOfCopy(copy))],
     bootstrap: plaintextBootstrapServers(topology),
     schemaRegistryUrl: schemaRegistryUrlOf(topology),
-    records: copy && { copied: copy.copied, skipped: copy.skipped, warnings: copy.warnings },
+    records: copy && {
+      copied: copy.copied,
+      skipped: copy.skipped,
+      unmaskable: countUnmaskable(copy),
+      warnings: copy.warnings,
+    },
   };
 }
 

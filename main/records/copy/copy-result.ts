@@ -3,6 +3,7 @@
 import { formatPaths, type TopicMasking } from '../common/masking-survey.ts';
 import { findMaskPathsForTopic, type MaskRules } from '../../serde/masking/mask-rules.ts';
 import type { CopyCheckpoint, PartitionCopyState, TopicCopyState } from './checkpoint.ts';
+import { connectConfigSkipReason } from './connect-configs.ts';
 import type { CopiedTopic, CopyProgress, CopyResult } from './copy-types.ts';
 
 const unfilteredReason = 'the filter could not be evaluated';
@@ -35,6 +36,14 @@ export function buildCopyResult(checkpoint: CopyCheckpoint, rules: MaskRules | n
   const notes = checkpoint.topics.flatMap(({ masking }) => masking?.notes ?? []);
   const warnings = [...lost, ...(rules === null || !isComplete ? [] : [...maskWarnings(topics, rules), ...notes])];
   return { isComplete, copied, skipped, topics, groupOffsets, warnings };
+}
+
+/** Counts the records that were skipped because they could not be masked safely. */
+export function countUnmaskable({ topics }: Pick<CopyResult, 'topics'>): number {
+  const otherReasons = [unfilteredReason, connectConfigSkipReason];
+  return sum(
+    topics.flatMap(({ skipped }) => skipped.map(({ reason, count }) => (otherReasons.includes(reason) ? 0 : count))),
+  );
 }
 
 /** Returns the warnings from a topic's survey. The survey saw every record, and the preview only a sample. */

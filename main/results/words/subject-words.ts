@@ -205,6 +205,7 @@ export function listKeyNotes(verdict: DrillVerdict, harms: readonly Harm[]): rea
   const hasShortTimeouts = shortTimeouts.length > 0 || producers.some((each) => each.shortenedTimeouts !== undefined);
   const hasPause = harms.some(({ measure }) => isDurationKey(measure));
   return [
+    verdict.isLossUnexpected === true && unexpectedLossNote,
     hasRepeatedPause(verdict) && 'A client was paused or slow more than once, and the longest period is stated.',
     hasOverlappingSuspects(verdict) &&
       'Several failures overlapped, so the headline names none as its trigger. To see whether one mattered, run the drill without it.',
@@ -228,3 +229,6 @@ function hasRepeatedPause({ gaps = [] }: DrillVerdict): boolean {
     return own.some(({ fromMs }) => fromMs > firstEndMs);
   });
 }
+
+export const unexpectedLossNote =
+  'The drill lost records, and its file has no “expect”. If the loss is intended, state it there, as in “expect: { lost: { atLeast: 1 } }”.';
