@@ -26,10 +26,24 @@
   /** Render nothing until the dialog is first opened. Screens contain many dialogs, which would slow their loading. */
   let wasOpened = $state(false);
   let isEdited = $state(false);
+  /** True during the second click of the double click that opened the dialog, which must neither close it nor act in it. */
+  let isStrayClick = false;
+  let hasOwnClick = false;
   $effect.pre(() => {
     if (open) wasOpened = true;
-    else isEdited = false;
+    else isEdited = hasOwnClick = isStrayClick = false;
   });
+
+  function notePress(event: MouseEvent): void {
+    hasOwnClick ||= event.detail <= 1;
+    isStrayClick = !hasOwnClick;
+    if (isStrayClick) event.preventDefault();
+  }
+  function ignoreStrayClick(event: Event): void {
+    if (!isStrayClick || (event.type === 'click' && (event as MouseEvent).detail <= 1)) return;
+    event.preventDefault();
+    if (event.type === 'click') event.stopPropagation();
+  }
 
   const dismissal = provideDialogDismissal();
   function dismiss(): void {
@@ -50,7 +64,7 @@
 
 {#if wasOpened}<Dialog.Root bind:open onOpenChange={(isOpen) => (dismissal.wasDismissed = !isOpen)}>
     <Dialog.Portal>
-      <Dialog.Overlay class="dialog-overlay" />
+      <Dialog.Overlay class="dialog-overlay" onmousedown={notePress} />
       <!--
         Turn off `preventOverflowTextSelection`, which restyles the whole page on every click. The overlay already
         prevents selecting text behind the dialog. Turn off `preventScroll` too: the body never scrolls, and the
@@ -60,6 +74,7 @@
         onOpenAutoFocus={focusFirst}
         preventOverflowTextSelection={false}
         preventScroll={false}
+        onInteractOutside={ignoreStrayClick}
         interactOutsideBehavior={isEdited ? 'ignore' : 'close'}
       >
         {#snippet child({ props })}
@@ -68,6 +83,8 @@
             class={['dialog', { large: width >= 1100 }]}
             bind:this={dialog}
             style:width="{width}px"
+            onmousedowncapture={notePress}
+            onclickcapture={ignoreStrayClick}
             oninput={() => (isEdited = true)}
           >
             <div class="top">

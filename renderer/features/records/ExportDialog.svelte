@@ -94,7 +94,7 @@
     {#if scope === 'range'}
       <div class="line">
         <NumberField label="From offset" min={0} required bind:value={from} />
-        <NumberField label="To offset" hint="not included" min={0} required bind:value={to} />
+        <NumberField label="To offset" hint="not included" min={(from || 0) + 1} required bind:value={to} />
       </div>
     {/if}
     <Field label="Format">

@@ -70,6 +70,7 @@
     const copied = headers.map((header) => ({ ...header, value: { ...header.value } }));
     form = { key: { ...key }, value: { ...value }, headers: copied, partition, chosePlain: { ...chosePlain } };
     resultText = null;
+    count = 1;
     // Read the cluster model without tracking it. It changes constantly, and each change would reset the form.
     untrack(() => {
       baselineContent = content;

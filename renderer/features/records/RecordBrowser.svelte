@@ -203,6 +203,13 @@
   const cleanedWallMs = $derived(
     model.current.events.findLast(({ entry }) => entry.kind === 'cluster.cleaned')?.wallMs,
   );
+  let knownCleanedWallMs = untrack(() => cleanedWallMs);
+  // Start clean has written its seeds by the time that it is reported, so a tail from the end would miss them.
+  $effect.pre(() => {
+    if (cleanedWallMs === undefined || cleanedWallMs === knownCleanedWallMs) return;
+    knownCleanedWallMs = cleanedWallMs;
+    tailsFromOldest = untrack(() => startKind === 'live');
+  });
   /** The number of older offsets that the "Newest" view did not read. It is 0 for other start positions. */
   const olderOffsetCount = $derived.by(() => {
     if (startKind !== 'last') return 0;

@@ -4,6 +4,7 @@
 <script lang="ts">
   import { getModel } from '../../state/context.ts';
   import { describeRejectingLeaders } from '../../text/external-words.ts';
+  import { listLeftOutPartitions } from './newest-records.ts';
   import type { RecordFeed } from './record-feed.svelte.ts';
   import { formatBytes, formatCount, formatList, plural } from '../../text/format.ts';
   import {
@@ -61,6 +62,7 @@
   const hasReadFailed = $derived(feed.refusal !== null && feed.messages.length === 0);
   const isPerKey = $derived(feed.query?.from.kind === 'latest');
   const lostCount = $derived(feed.messages.filter(({ isLost }) => isLost).length);
+  const leftOut = $derived(older && !feed.loading ? listLeftOutPartitions(bounds, feed.messages) : []);
   const model = getModel();
   const rejection = $derived(
     describeRejectingLeaders(
@@ -99,7 +101,9 @@
           {summarizeSearchedRange(feed.started, feed.positions, requestedBounds, feed.scanned)}
           {#if chosenStart}from that {chosenStart}{/if}
         </span>
-      {:else if older !== null}<span>{older > 0 ? 'the newest' : 'nothing older'}</span>{/if}
+      {:else if older !== null}<span>{older > 0 ? 'the newest' : 'nothing older'}</span>
+        {#if leftOut.length > 0}<span class="degraded">none from {formatPartitionList(leftOut)}</span>{/if}
+      {/if}
     {/if}
     {#if onunsort}<span class="degraded">only these loaded rows are sorted</span>{/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}

@@ -46,6 +46,13 @@ export function extendsSearch(before: RecordFeedQuery, now: RecordFeedQuery): bo
   return isFurther && JSON.stringify({ ...before, from: now.from }) === JSON.stringify({ ...now, from: now.from });
 }
 
+/** Whether `now` differs from `before` only in its search text or its filter. */
+export function changesOnlySearch(before: RecordFeedQuery, now: RecordFeedQuery): boolean {
+  const withoutSearch = (query: RecordFeedQuery) =>
+    JSON.stringify({ ...query, text: '', expression: '', timeZone: '' });
+  return JSON.stringify(before) !== JSON.stringify(now) && withoutSearch(before) === withoutSearch(now);
+}
+
 export const isCacheable = ({ live, from, text, expression }: RecordFeedQuery): boolean =>
   !live && from.kind !== 'latest' && text === '' && expression === '';
 

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
 import type { RecordView } from '../../../main/contract/endpoints/records.ts';
-import { orderByWrite, readNewestRecords, type NewestRecordsQuery, type NewestRecordsState } from './newest-records.ts';
+import {
+  keepNewest,
+  listLeftOutPartitions,
+  orderByWrite,
+  readNewestRecords,
+  type NewestRecordsQuery,
+  type NewestRecordsState,
+} from './newest-records.ts';
 
 /**
  * Runs `readNewestRecords` on a fake partition that ends at offset `end` and has records only at the offsets in
@@ -136,4 +143,14 @@ test('a record with an old or a future timestamp keeps its place in its partitio
   );
   const ordered = orderByWrite(records.toReversed(), nowMs).map(({ partition, offset }) => `${partition}-${offset}`);
   expect(ordered).toEqual(['1-0', '1-1', '0-0', '1-2', '0-1', '0-2', '0-3', '1-3']);
+});
+
+test('the last records of every partition are kept, although they have older timestamps than all others', () => {
+  const listOf = (partition: number, length: number, timestamp: number) =>
+    Array.from({ length }, (_, offset) => ({ partition, offset, timestamp }) as RecordView);
+  const ordered = orderByWrite([...listOf(0, 250, 9000), ...listOf(1, 3, 1000), ...listOf(2, 30, 1000)]);
+  const counts = Map.groupBy(keepNewest(ordered, 200), ({ partition }) => partition);
+  expect([0, 1, 2].map((partition) => counts.get(partition)?.length)).toEqual([187, 3, 10]);
+  const bounds = [250, 3, 30, 0].map((endOffset, partition) => ({ partition, logStartOffset: 0, endOffset }));
+  expect(listLeftOutPartitions(bounds, keepNewest(ordered, 1))).toEqual([1, 2]);
 });

@@ -90,11 +90,11 @@ export async function* readNewestRecords(
   for (;;) {
     for await (const response of scan.extendTo(begin.positions)) {
       const all = orderByWrite([...state.messages, ...response.messages]);
-      const over = Math.max(0, all.length - count);
+      const messages = keepNewest(all, count);
       state = {
         ...state,
-        messages: all.slice(over),
-        older: state.older + over,
+        messages,
+        older: state.older + all.length - messages.length,
         problems: [...state.problems.filter((one) => !scan.isReadable(one)), ...response.problems],
         scanned: state.scanned + response.scanned,
         scannedBytes: state.scannedBytes + response.scannedBytes,
@@ -113,6 +113,31 @@ export async function* readNewestRecords(
     depth = Math.min(depth * depthGrowthFactor, backMax);
     begin = await query.positions(depth);
   }
+}
+
+/** The number of each partition's last records that are listed whatever their timestamps, if there is room. */
+const lastPerPartition = 10;
+
+/**
+ * Keeps `count` of the `ordered` records. Timestamps cannot show which partition was written last, because an import
+ * or a replay keeps old ones. The last records of every partition therefore come before the newest of the rest.
+ */
+export function keepNewest<Row extends RecordView>(ordered: readonly Row[], count: number): readonly Row[] {
+  if (ordered.length <= count) return ordered;
+  const partitions = [...Map.groupBy(ordered, ({ partition }) => partition).values()];
+  const share = Math.max(1, Math.min(lastPerPartition, Math.floor(count / partitions.length / 2)));
+  const last = new Set(partitions.flatMap((records) => records.slice(-share)));
+  const ranked = [...ordered.filter((each) => !last.has(each)), ...ordered.filter((each) => last.has(each))];
+  const kept = new Set(ranked.slice(-count));
+  return ordered.filter((each) => kept.has(each));
+}
+
+/** Returns the partitions that have offsets, but no record in the list. */
+export function listLeftOutPartitions(bounds: readonly PartitionBounds[], records: readonly RecordView[]): number[] {
+  const listed = new Set(records.map(({ partition }) => partition));
+  return bounds.flatMap(({ partition, logStartOffset, endOffset }) =>
+    endOffset > logStartOffset && !listed.has(partition) ? partition : [],
+  );
 }
 
 /** A timestamp that is further ahead cannot be the time of a write, even with a skewed clock. */

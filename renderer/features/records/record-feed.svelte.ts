@@ -11,13 +11,20 @@ import {
 } from '../../../main/records/common/search/read-obstacles.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount } from '../../../main/contract/undecoded.ts';
 import { toDisplayableError } from '../../engine/engine-link.ts';
-import { orderByWrite, readNewestRecords, type NewestRecordsQuery, type NewestRecordsState } from './newest-records.ts';
+import {
+  keepNewest,
+  orderByWrite,
+  readNewestRecords,
+  type NewestRecordsQuery,
+  type NewestRecordsState,
+} from './newest-records.ts';
 import type { ResponseCache } from '../../state/response-cache.ts';
 import { appendRows, type ListedRecord, ListValidator, markLostRows, validateTailRead } from './lost-records.ts';
 import type { PartitionView } from '../../../main/contract/views.ts';
 import {
   buildPositionsRequest,
   buildReadRequest,
+  changesOnlySearch,
   endOf,
   extendsSearch,
   isCacheable,
@@ -40,6 +47,8 @@ const liveWaitMs = 5_000;
 const retryMs = 1_000;
 const startRetryMs = 3_000;
 const noLatestScan = { unfinished: 0, keyless: 0, isLimited: false };
+
+type OffsetRange = Readonly<Record<'from' | 'until', readonly PartitionOffset[]>>;
 
 export class RecordFeed {
   messages = $state.raw<readonly ListedRecord[]>([]);
@@ -75,6 +84,7 @@ export class RecordFeed {
   readonly #bridge: EngineTransport;
   readonly #responses: ResponseCache;
   #generation = 0;
+  /** The offsets at which reads stop. A live view has them only while it is paused and has been searched. */
   #until: readonly PartitionOffset[] = [];
   /** The result of the last backward search, kept so that "Search further back" can continue from it. */
   #newestState: NewestRecordsState | null = null;
@@ -100,7 +110,7 @@ export class RecordFeed {
     const input = begin && buildReadRequest(query, begin.positions, endOf(query, begin.bounds));
     const known = input && this.#responses.last('messages.read', { ...input, limit: limitOf(query), waitMs: 0 });
     const messages = known?.messages ?? [];
-    this.messages = query.from.kind === 'last' ? orderByWrite(messages).slice(-query.from.count) : messages;
+    this.messages = query.from.kind === 'last' ? keepNewest(orderByWrite(messages), query.from.count) : messages;
     this.#isFromCache = this.messages.length > 0;
     if (begin !== null) this.bounds = begin.bounds;
   }
@@ -114,6 +124,8 @@ export class RecordFeed {
   async runQuery(query: RecordFeedQuery, ...wanted: readonly (PartitionOffset | null)[]): Promise<void> {
     const number = ++this.#generation;
     const known = this.query !== null && extendsSearch(this.query, query) ? this.#newestState : null;
+    const pausedRange =
+      this.paused && this.query?.live && changesOnlySearch(this.query, query) ? this.#findPausedRange() : null;
     this.query = query;
     this.#newestState = null;
     this.stopped = false;
@@ -122,10 +134,10 @@ export class RecordFeed {
       return this.#readNewest(number, query, query.from, known);
     }
     this.restoreFromCache(query);
-    this.startedWallMs = Date.now();
+    if (pausedRange === null) this.startedWallMs = Date.now();
     this.#tailEpochs.clear();
     this.#addedPartitions.clear();
-    if (query.live) this.positions = [];
+    if (query.live) this.positions = pausedRange?.from ?? [];
     this.scanned = 0;
     this.scannedBytes = 0;
     this.failed = 0;
@@ -138,9 +150,11 @@ export class RecordFeed {
     this.atEnd = false;
     this.refusal = null;
     this.problems = [];
-    this.unanswered = [];
-    this.paused = false;
     this.loading = true;
+    if (pausedRange !== null) return this.#searchPausedRange(number, pausedRange);
+    this.unanswered = [];
+    this.#until = [];
+    this.paused = false;
     if (query.from.kind === 'last') return this.#readNewest(number, query, query.from);
     try {
       const begin = await this.#responses.request('messages.positions', buildPositionsRequest(query));
@@ -166,6 +180,26 @@ export class RecordFeed {
         if (position !== null && number === this.#generation) await this.#loadMoreUntil(position);
       }
     }
+  }
+
+  /** Returns the offsets that a paused live view has read, without the records that it has dropped. */
+  #findPausedRange(): OffsetRange {
+    const until = this.#until.length > 0 ? this.#until : this.positions;
+    const hasDropped = this.dropped > 0 && this.#until.length === 0;
+    const starts = hasDropped ? this.messages : this.started;
+    const from = until.map(({ partition, offset }) => ({
+      partition,
+      offset: starts.find((each) => each.partition === partition)?.offset ?? offset,
+    }));
+    return { from, until };
+  }
+
+  /** Reads the range again with the new search. The view stays paused, and later resumes at the end of the range. */
+  async #searchPausedRange(number: number, { from, until }: OffsetRange): Promise<void> {
+    [this.started, this.#until] = [from, until];
+    let hasMoved = until.length > 0;
+    while (hasMoved && number === this.#generation && !this.atEnd) hasMoved = await this.#read(number, pageSize, 0);
+    if (number === this.#generation) this.loading = false;
   }
 
   async #scanLatest(number: number, { topic, text, expression, timeZone, decoders }: RecordFeedQuery): Promise<void> {
@@ -289,6 +323,7 @@ export class RecordFeed {
   togglePause(): void {
     this.paused = !this.paused;
     if (this.paused || !this.query?.live) return;
+    this.#until = [];
     if (this.#knownPartitions().size === 0) void this.runQuery(this.query);
     else void this.#follow(++this.#generation);
   }
@@ -399,6 +434,7 @@ export class RecordFeed {
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
     const { query } = this;
     if (query === null) return false;
+    const isTail = query.live && this.#until.length === 0;
     const input = { ...buildReadRequest(query, this.positions, this.#until), limit, waitMs };
     try {
       // Cache only the first page of an unfiltered view. That page is shown immediately when the user returns to the
@@ -406,10 +442,10 @@ export class RecordFeed {
       const isFirst = this.positions === this.started && isCacheable(query);
       const response = await (isFirst
         ? this.#responses.request('messages.read', input)
-        : this.#requestRecords(query, input));
+        : this.#requestRecords({ ...query, live: isTail }, input));
       // Discard the response if the query was replaced or stopped, or the view is paused. No records are skipped by a
       // pause, because `positions` is not advanced.
-      if (number !== this.#generation || this.paused) return true;
+      if (number !== this.#generation || (this.paused && isTail)) return true;
       const moved = response.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
       this.positions = response.positions;
       if (response.bounds.length > 0) this.bounds = mergeBounds(this.bounds, response.bounds);
@@ -429,7 +465,7 @@ export class RecordFeed {
       this.messages = markLostRows(this.messages, response.gaps);
       this.#add(response.messages);
       const isTailing = response.positions.length > 0 && response.problems.length === 0;
-      return moved || (query.live ? isTailing : response.atEnd);
+      return moved || (isTail ? isTailing : response.atEnd);
     } catch (error) {
       if (number !== this.#generation) return false;
       if (this.#isFromCache) this.messages = [];

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import type { EngineTransport } from '../../../main/contract/contract.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import type { EngineTransport, InputOf } from '../../../main/contract/contract.ts';
 import type { RecordView } from '../../../main/contract/endpoints/records.ts';
 import type { RecordFeedQuery } from './feed-query.ts';
 import { RecordFeed } from './record-feed.svelte.ts';
@@ -174,3 +174,34 @@ test.each<RecordFeedQuery['from']>([newest.from, { kind: 'oldest' }, { kind: 'la
     expect(feed.warnings).toMatchObject({ gaps, throttledMs: 3000 });
   },
 );
+
+test('a search of a paused live list covers its rows, and the list then resumes after them', async () => {
+  const log = ['old'];
+  const request = async (endpoint: string, { positions, until, text, waitMs }: InputOf<'messages.read'>) => {
+    const bounds = [{ partition: 0, logStartOffset: 0, endOffset: log.length }];
+    const at = (offset: number) => [{ partition: 0, offset }];
+    if (endpoint === 'messages.positions') return { positions: at(log.length), bounds, unanswered: [] };
+    if (waitMs > 0) await new Promise((resolve) => setTimeout(resolve));
+    const [from = 0, to = log.length] = [positions[0]?.offset, until[0]?.offset];
+    const rows = log.map((value, offset) => ({ partition: 0, offset, value })).slice(from, to);
+    const messages = rows.filter(({ value }) => value.includes(text));
+    const figures = { scanned: rows.length, scannedBytes: 0, failed: 0, throttledMs: 0 };
+    return { messages, positions: at(to), bounds, problems: [], undecoded: [], gaps: [], atEnd: true, ...figures };
+  };
+  const bridge = { request } as unknown as EngineTransport;
+  const feed = new RecordFeed(bridge, new ResponseCache(bridge));
+  onTestFinished(() => feed.stop());
+  const live = { ...newest, from: { kind: 'newest' }, live: true } as const;
+  await feed.runQuery(live);
+  log.push('apple', 'pear');
+  await expect.poll(() => values(feed)).toEqual(['apple', 'pear']);
+  feed.togglePause();
+  log.push('peach');
+
+  await feed.runQuery({ ...live, text: 'app' });
+  expect([values(feed), feed.paused]).toEqual([['apple'], true]);
+  await feed.runQuery({ ...live, text: 'pea' });
+  expect(values(feed)).toEqual(['pear']);
+  feed.togglePause();
+  await expect.poll(() => values(feed)).toEqual(['pear', 'peach']);
+});

@@ -302,8 +302,17 @@ test('a message produced in the UI is listed at once, and the Refresh button sho
   await dialog.getByLabel('Key', { exact: true }).fill('first');
   await dialog.getByRole('button', { name: 'Produce' }).click();
   await expect(dialog.getByRole('status')).toContainText('offset 0');
+  await dialog.getByLabel('Count').fill('20');
   await dialog.getByRole('button', { name: 'Close' }).first().click();
   await expect(page.getByRole('grid', { name: 'Records of fresh' }).getByRole('row', { name: /first/ })).toBeVisible();
+
+  // The second click of a double click lands on the open dialog's overlay.
+  await page.getByRole('button', { name: /^Produce/ }).click();
+  await expect(dialog).toBeVisible();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await expect(dialog.getByLabel('Count')).toHaveValue('1');
+  await dialog.getByRole('button', { name: 'Close' }).first().click();
 
   await open('#/messages/orders');
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();

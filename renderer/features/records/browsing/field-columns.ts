@@ -40,9 +40,10 @@ export function parseFieldPath(text: string): FieldPath | null {
 
 export function fieldValue(message: RecordView, { part, steps }: FieldPath): FieldValue {
   if (part === 'headers') {
-    const header = message.headers.findLast(({ key }) => key === steps[0]);
-    if (header === undefined) return { kind: 'absent' };
-    return { kind: 'text', text: decodeHeaderValue(header.value) ?? 'null' };
+    // A header can be repeated, and a filter matches any of its values.
+    const headers = message.headers.filter(({ key }) => key === steps[0]);
+    if (headers.length === 0) return { kind: 'absent' };
+    return { kind: 'text', text: headers.map(({ value }) => decodeHeaderValue(value) ?? 'null').join(', ') };
   }
   const decoded = message.decoded[part];
   let node = treeOf(decoded);
