@@ -79,6 +79,9 @@ linux:
   category: Development
   synopsis: A Kafka-compatible cluster that you can watch fail and recover
   maintainer: The Highwater authors
+deb:
+  # The executable of the command needs libatomic. Setting `depends` would replace Electron's own dependencies.
+  fpm: [--depends, libatomic1]
 mac:
   # The updater needs the zip archive.
   target: [dmg, zip]

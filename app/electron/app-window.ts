@@ -11,6 +11,8 @@ import {
   type WindowPlacement,
 } from './window-bounds.ts';
 
+const firstPaintMsMax = 5000;
+
 /**
  * A second renderer crash within this interval suggests a crash loop, so the app prompts the user before reloading
  * again.
@@ -59,11 +61,17 @@ export class AppWindow {
     });
     this.#window = window;
     this.#address = address;
-    window.once('ready-to-show', () => {
+    const show = (): void => {
+      clearTimeout(showTimer);
+      window.off('ready-to-show', show);
+      if (window.isDestroyed()) return;
       // maximize() also shows the window, so call it only after the page has rendered.
       if (placement?.maximized === true) window.maximize();
       window.show();
-    });
+    };
+    // On Wayland, Electron may never emit the event for a hidden window.
+    const showTimer = setTimeout(show, firstPaintMsMax).unref();
+    window.once('ready-to-show', show);
     // The window title shows the cluster's status. Do not let the page's title overwrite it.
     window.on('page-title-updated', (event) => event.preventDefault());
     window.on('close', () => onClose(windowPlacementToSave(window, bounds)));

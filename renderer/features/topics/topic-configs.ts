@@ -48,10 +48,10 @@ export function readableConfigValue(name: string, value: string | null): string 
   if (value === null) return null;
   if (value === javaLongMax) return 'unlimited';
   const number = Number(value);
-  if (unit === undefined || value === '' || !Number.isFinite(number)) return null;
+  if (unit === undefined || value === '' || !Number.isInteger(number)) return null;
   // For the local.* configs, −2 means the same as the overall retention limit. −1 means no limit.
   if (number === -2 && name.startsWith('local.')) return `as ${name.slice('local.'.length)}`;
-  if (number < 0) return 'unlimited';
+  if (number < 0) return number === -1 || name === 'retention.bytes' ? 'unlimited' : null;
   if (unit === 'bytes') return number < 1000 ? null : formatBytes(number);
   return number === 0 ? null : formatPeriod(number);
 }

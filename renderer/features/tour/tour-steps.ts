@@ -38,7 +38,7 @@ const buildStep = (step: TourView['step'], text: string, action?: TourStep['acti
 export function offerTour(model: ClusterModel): TourStep | null {
   const { running, topic } = model.facts.workload;
   const leader = findLeader(model, topic);
-  if (!running || leader === null || !suitsTour(model) || !isHealthy(model)) return null;
+  if (!running || leader === null || !suitsTour(model) || !isHealthy(model) || hasOpenResult(model)) return null;
   return {
     lead: 'New here? 1 of 3.',
     text: `Kill broker ${leader}, and watch its partitions find new leaders.`,
@@ -59,8 +59,9 @@ export function findTourStep(tour: TourView, model: ClusterModel): TourStep {
     return describeEnding(tour, model);
   if (!suitsTour(model))
     return buildStep(step, 'This cluster now has more than the demo, so the tour causes no more faults.');
-  if (!isHealthy(model) || (failure && !result?.isFinal))
-    return buildStep(step, 'The tour continues when the cluster is healthy again.');
+  if (!isHealthy(model)) return buildStep(step, 'The tour continues when the cluster is healthy again.');
+  if ((failure && !result?.isFinal) || hasOpenResult(model))
+    return buildStep(step, 'The tour continues when the demo’s clients have recovered from the last failure.');
   if (step === 'failover') {
     return buildStep(
       'loss',
@@ -147,8 +148,10 @@ function offerCut({ topic }: TourView, model: ClusterModel): TourStep['action'] 
 
 function isHealthy(model: ClusterModel): boolean {
   const { status, reasons } = judgeModel(model);
-  return status === 'ready' && reasons.length === 0 && (model.facts.results ?? []).every(({ isFinal }) => isFinal);
+  return status === 'ready' && reasons.length === 0;
 }
+
+const hasOpenResult = ({ facts }: ClusterModel): boolean => (facts.results ?? []).some(({ isFinal }) => !isFinal);
 
 function findLeader({ partitions }: ClusterModel, topic: string): number | null {
   const leader = partitions.get(topic)?.[tourPartition]?.leader ?? -1;

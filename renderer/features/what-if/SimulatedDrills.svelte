@@ -167,7 +167,9 @@
       {#if whatIfRuns.isSimulating}<Button onclick={() => whatIfRuns.cancel()}>Cancel simulating</Button>
       {:else if parent}<Button look="quiet" onclick={() => whatIfRuns.goBack()}>Undo the what-if</Button>{/if}
       <Menu items={[{ kind: 'action', label: 'Drill file', hint: 'YAML', run: saveDrillFile }, ...exports]}>
-        {#snippet trigger({ props })}<Button {...props} look="quiet">Export</Button>{/snippet}
+        {#snippet trigger({ props })}<Button {...props} look="quiet" disabled={whatIfRuns.isSimulating}>
+            Export
+          </Button>{/snippet}
       </Menu>
       {@render buttons?.(shown)}
     {/if}

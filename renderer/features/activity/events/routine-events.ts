@@ -67,6 +67,9 @@ function isRoutine(event: JournalEvent, isStartup: EventTest): boolean {
   const { kind } = event.entry;
   const { tone, weight } = eventStyleOf(event.entry);
   if (findExpiredSessionMs(event) !== null) return false;
+  // Kafka itself deletes records of its internal topics on request, and Kafka Streams does so in its repartition topics.
+  if (event.entry.kind === 'log.recordsDeleted' && event.entry.reason === 'request')
+    return isInternalOrSchemasTopic(event.entry.topic) || event.entry.topic.endsWith('-repartition');
   // A pre-vote changes nothing, and an isolated voter repeats it every second. The winner of an election is shown.
   if (kind === 'quorum.prospective') return true;
   return isStartup(event) || (weight < 2 && tone !== 'bad' && kind !== 'cluster.ready' && !alwaysShown.has(kind));

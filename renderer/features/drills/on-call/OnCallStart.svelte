@@ -3,6 +3,7 @@
   random one.
 -->
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import Phone from '@lucide/svelte/icons/phone-call';
   import type { ErrorResponse } from '../../../../main/contract/contract.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
@@ -41,13 +42,17 @@
         ...(level === 'any' ? {} : { level }),
         ...(seed === '' ? {} : { seed: Number(seed) }),
       });
-      router.go('drills', ['run']);
+      if (!hasLeft) router.go('drills', ['run']);
     } catch (error) {
       refusal = toDisplayableError(error);
     } finally {
       isStarting = false;
     }
   }
+
+  /** A slow start must not take the user away from another screen. */
+  let hasLeft = false;
+  onDestroy(() => (hasLeft = true));
 </script>
 
 <section aria-label="On call">

@@ -1,7 +1,7 @@
 <!-- The screen of a bundled drill or of the user's draft before a run. It shows the preview or the builder. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { tick } from 'svelte';
+  import { onDestroy, tick } from 'svelte';
   import type { ErrorResponse } from '../../../../main/contract/contract.ts';
   import type { DrillRunSummary, DrillSummary } from '../../../../main/contract/drill-views.ts';
   import type { Placement } from '../../../../main/contract/placement.ts';
@@ -114,7 +114,7 @@
     const endProgress = cluster.bridge.subscribe('engine.progress', ({ text }) => (startProgress = text));
     try {
       await cluster.bridge.request('drill.run', request);
-      router.go('drills', ['run']);
+      if (!hasLeft) router.go('drills', ['run']);
     } catch (error) {
       refusal = toDisplayableError(error);
     } finally {
@@ -122,6 +122,10 @@
       startProgress = null;
     }
   }
+
+  /** A slow start must not take the user away from another screen. */
+  let hasLeft = false;
+  onDestroy(() => (hasLeft = true));
 </script>
 
 <PageHead title={drill?.title ?? name} crumbs={[{ label: 'Drills', href: router.href('drills') }]}>

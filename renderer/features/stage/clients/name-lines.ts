@@ -5,6 +5,7 @@ import type { StageCard } from '../model/stage-state.ts';
 
 /** A generous average for the bold text of a card's name. */
 const characterWidth = 7.3;
+const topicLengthMin = 6;
 const detailCharacterWidth = 5.6;
 const cardPadding = 20;
 
@@ -40,6 +41,8 @@ export function fitDetail({ role, detail }: Pick<StageCard, 'role' | 'detail'>, 
   const withVerb = `${verb} ${topic}${suffix}`;
   if (withVerb.length <= lengthMax) return withVerb;
   const room = lengthMax - suffix.length;
+  // One or two letters identify no topic, so the setting gets the whole line.
+  if (topic.length > room && room < topicLengthMin && suffix !== '') return suffix.slice(' · '.length);
   // A shortened name can have two ellipses, each of which is as wide as two letters.
   return `${topic.length <= room ? topic : shortenName(topic, [], room - 2)}${suffix}`;
 }
