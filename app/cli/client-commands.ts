@@ -72,6 +72,10 @@ const group = defineCommandWithSubcommands({
       description: 'Moves the committed offsets of a group that has no members.',
       options: ['to', 'shift', 'topic', 'partition', ...confirmationOptionNames],
     },
+    dismiss: {
+      operands: 'GROUP',
+      description: 'Resets the count of records that a group of a local cluster has missed because they were deleted.',
+    },
     delete: { operands: 'GROUP…', description: 'Deletes groups with their offsets.', options: confirmationOptionNames },
   },
   options: {

@@ -6,16 +6,19 @@ import { plural } from '../core/text/format.ts';
 import { buildFindingsFromDraft, distinct, formatCountWithPlural } from './finding.ts';
 
 const rebalancingId = 'stalled-group:rebalancing';
+const missedId = 'stalled-group:missed-records';
 const otherCauseId = 'stalled-group:diagnosed';
 /** These findings describe clients that happen to be running, so they never affect `--fail-on`. */
-export const advisoryGroupFindingIds = [rebalancingId, otherCauseId];
+export const advisoryGroupFindingIds = [rebalancingId, missedId, otherCauseId];
 
 /** Whether the diagnosis replaces the findings that follow from the group's offsets. */
-export const explainsStatus = ({ cause }: DiagnosedGroup): boolean => cause !== 'rebalances' && cause !== 'other';
+export const explainsStatus = ({ cause }: DiagnosedGroup): boolean =>
+  cause !== 'rebalances' && cause !== 'missed-records' && cause !== 'other';
 
 export function checkDiagnosed(all: readonly DiagnosedGroup[]): CheckFinding[] {
   const diagnosedGroups = all.filter(explainsStatus);
   const rebalancing = all.filter(({ cause }) => cause === 'rebalances');
+  const missing = all.filter(({ cause }) => cause === 'missed-records');
   const others = all.filter(({ cause }) => cause === 'other');
   const held = diagnosedGroups.filter(({ cause }) => cause === 'transaction');
   const stalled = diagnosedGroups.filter(({ isStalled, cause }) => isStalled && cause !== 'transaction');
@@ -58,6 +61,13 @@ export function checkDiagnosed(all: readonly DiagnosedGroup[]): CheckFinding[] {
       consequence: 'A rebalance can pause the consumers, and make them repeat their uncommitted records.',
       ...fieldsOf(rebalancing),
       fix: 'Check in the consumers’ logs why they restart or leave the group. This finding does not affect --fail-on.',
+    }),
+    ...buildFindingsFromDraft(missedId, {
+      level: 'warning',
+      title: `${formatCountWithPlural(missing.length, 'group has', 'groups have')} missed deleted records`,
+      consequence: 'The consumers will never receive those records.',
+      ...fieldsOf(missing),
+      fix: 'Raise the topic’s retention, or make the consumers faster. Then dismiss the count on the group’s page. This finding does not affect --fail-on.',
     }),
     ...buildFindingsFromDraft(otherCauseId, {
       level: 'info',

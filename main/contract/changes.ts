@@ -64,6 +64,7 @@ const effects = {
   'groups.lagTimes': 'none',
   'groups.lagHistory': 'none',
   'groups.watch': 'none',
+  'groups.dismissMissed': 'none',
   'groups.previewReset': 'none',
   'groups.reset': 'loss',
   'groups.delete': 'loss',

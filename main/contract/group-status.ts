@@ -19,6 +19,7 @@ export type GroupStatusCause =
   | 'caught-up-where-visible'
   | 'shrinking'
   | 'growing'
+  | 'overtaken'
   | 'no-commit'
   | 'disconnected'
   | 'unassigned'
@@ -59,6 +60,8 @@ export type GroupJudgment = {
   /** The brokers' observation in the first of the subject's partitions, if it decides the status. */
   readonly observation?: {
     readonly clientId: string;
+    /** The client's service, if it is known. */
+    readonly service?: string;
     /** The name that the client reported in ApiVersions, if any. */
     readonly software?: string;
     /** The number of disconnects, fetches or refused commits, depending on the cause. */
@@ -108,3 +111,14 @@ export type GroupJudgment = {
  * was given at the time. `endedWallMs` is null until the group has made progress.
  */
 export type GroupIncident = { readonly sentence: string; readonly endedWallMs: number | null };
+
+/** The records that were deleted before a group read them. */
+export type MissedRecords = {
+  /** The number of offsets, which includes transaction markers and records that were read but never committed. */
+  readonly count: number;
+  /** The partitions, as `topic-partition`. */
+  readonly partitions: readonly string[];
+  /** False if the brokers did not report the consumer's fetches, so it may have read the records. */
+  readonly isObserved: boolean;
+  readonly lastWallMs: number;
+};

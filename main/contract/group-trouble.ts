@@ -38,6 +38,8 @@ export type GroupTroubleCause =
   | { readonly kind: 'noCommit' | 'lateCommit'; readonly partition?: string; readonly rates?: GroupRates }
   /** It commits, but its lag grows. The rates count offsets, and are absent unless they show the difference. */
   | { readonly kind: 'slow'; readonly rates?: GroupRates }
+  /** Records were deleted before the group read them, and the user has not dismissed that. */
+  | { readonly kind: 'missedRecords'; readonly count: number; readonly isObserved: boolean }
   /** An `unwrittenTopic` has never had a record, while a topic with a similar name has. */
   | { readonly kind: 'missingTopic' | 'unwrittenTopic'; readonly topic: string };
 

@@ -166,7 +166,7 @@ function describeAbandonedTopics(group: GroupAssignment): string | null {
 
 /** Returns one warning for each reason why the group's reported lag is incomplete or misleading. */
 export function listLagWarnings(
-  group: GroupAssignment & Pick<GroupView, 'uncommittedPartitions' | 'judgment'>,
+  group: GroupAssignment & Pick<GroupView, 'uncommittedPartitions' | 'judgment' | 'missedRecords'>,
 ): readonly string[] {
   // A consumer whose commits are refused still reads the topic.
   const abandoned = group.judgment?.cause === 'commits-refused' ? null : describeAbandonedTopics(group);
@@ -175,7 +175,7 @@ export function listLagWarnings(
 
 /** Returns the warnings about offsets that are missing or outside the log. */
 export function listOffsetWarnings(
-  group: Pick<GroupView, 'partitions' | 'uncommittedPartitions' | 'judgment'>,
+  group: Pick<GroupView, 'partitions' | 'uncommittedPartitions' | 'judgment' | 'missedRecords'>,
 ): readonly string[] {
   const { uncommittedPartitions = 0, judgment } = group;
   // Kafka omits the offsets of hidden topics, so their absence is no fault. The reason for the status names them.
@@ -193,7 +193,11 @@ export function listOffsetWarnings(
       : `${deleted.toLocaleString('en-US')} records were deleted before the group read them`;
   warn(
     ({ deletedUnread }) => deletedUnread !== undefined,
-    (names) => `${loss} (${names}). The lag includes deleted records.`,
+    // The lasting count, which `describeMissedRecords` words, includes these records.
+    (names) =>
+      group.missedRecords === undefined
+        ? `${loss} (${names}). The lag includes deleted records.`
+        : `The lag of ${names} includes deleted records.`,
   );
   warn(
     ({ isBeyondEnd }) => isBeyondEnd === true,

@@ -13,6 +13,8 @@ export const stuckReasons = [
 export type StuckClient = {
   /** Null if the broker closed the connection before the client had sent its id. */
   readonly clientId: string | null;
+  /** The client's service. Absent if it is unknown, or named after the client id. */
+  readonly service?: string | undefined;
   /** The group, topic or transactional id that the client could not use. */
   readonly subject: { readonly kind: 'group' | 'topic' | 'transactionalId' | 'cluster'; readonly name: string };
   readonly reason: (typeof stuckReasons)[number];
@@ -28,6 +30,6 @@ export type DiagnosedGroup = {
   readonly groupId: string;
   readonly isStalled: boolean;
   readonly reason: string;
-  /** Present for the causes that need advice of their own. `rebalances` and `other` do not explain the group's status. */
-  readonly cause?: 'transaction' | 'started-at-end' | 'rebalances' | 'other' | undefined;
+  /** Present for the causes that need advice of their own. The last three do not explain the group's status. */
+  readonly cause?: 'transaction' | 'started-at-end' | 'rebalances' | 'missed-records' | 'other' | undefined;
 };

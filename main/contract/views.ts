@@ -10,7 +10,7 @@ import type { ClientLogin, Environment } from './connection-views.ts';
 import type { FailureResultView, StoredResult } from './episode-views.ts';
 import type { RegistrySettings } from './registry-settings.ts';
 import type { OwnedResource } from './ownership.ts';
-import type { GroupIncident, GroupJudgment, GroupStatus } from './group-status.ts';
+import type { GroupIncident, GroupJudgment, GroupStatus, MissedRecords } from './group-status.ts';
 import type { GroupTrouble } from './group-trouble.ts';
 import type { DeclaredServiceView, MemberService, ServiceView } from './service-views.ts';
 import type { StuckClient } from './stuck-clients.ts';
@@ -179,7 +179,7 @@ export type QuorumView = {
   }[];
 };
 
-export type { GroupIncident, GroupJudgment, GroupStatus, GroupStatusCause } from './group-status.ts';
+export type { GroupIncident, GroupJudgment, GroupStatus, GroupStatusCause, MissedRecords } from './group-status.ts';
 
 export type GroupPartitionView = {
   readonly topic: string;
@@ -194,7 +194,7 @@ export type GroupPartitionView = {
   readonly memberId: string | null;
   /**
    * The number of offsets that were deleted before the group read them: the log start offset minus the group's
-   * position. Absent if there are none.
+   * position. Absent if there are none, or if its consumer has fetched them.
    */
   readonly deletedUnread?: number;
   /** True if the committed offset is known to be beyond the high watermark. The lag is then null. */
@@ -272,6 +272,8 @@ export type GroupView = {
   readonly diagnosis?: GroupDiagnosis | undefined;
   /** Absent during an incident, and if none has ended while Highwater observed the group. */
   readonly lastIncident?: GroupIncident | undefined;
+  /** Present from the first record that was deleted before the group read it, until the user dismisses that. */
+  readonly missedRecords?: MissedRecords | undefined;
   /** The observed cause of the group's trouble. Absent if it has none. It takes precedence over `status` on a card. */
   readonly trouble?: GroupTrouble | undefined;
 };
@@ -304,6 +306,8 @@ export type ReaderView = {
   /** The group in which they look up or commit offsets. It exists only after a commit. Null if they name none. */
   readonly groupId: string | null;
   readonly clientIds: readonly string[];
+  /** The service to which all these clients belong. Absent if it is unknown, or if they have several. */
+  readonly service?: string | undefined;
   readonly topics: readonly string[];
   /** The monotonic time of their last commit, or null if none was observed. */
   readonly lastCommitMs: number | null;

@@ -359,6 +359,7 @@ export type JournalEntry =
   // Changes that the user made through the engine.
   | { readonly kind: 'cluster.cleaned'; readonly deletedRecords: number; readonly emptiedTopics: number }
   | { readonly kind: 'group.offsetsReset'; readonly groupId: string; readonly partitions: number }
+  | { readonly kind: 'group.offsetsRestored'; readonly groupId: string; readonly partitions: number }
   // Events from AI assistants and from drills (scripted failure scenarios). A drill step is not recorded if it only
   // waits, or if the user must diagnose the drill's fault.
   /** An AI assistant called a tool of `highwater mcp`. */

@@ -3,7 +3,7 @@
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { listLagWarnings } from '../../../main/contract/lag-views.ts';
-import { explainGroupStatus } from '../../../main/cluster/common/group-status-words.ts';
+import { describeMissedRecords, explainGroupStatus } from '../../../main/cluster/common/group-status-words.ts';
 import { describeReader, findReader } from '../../../main/cluster/common/reader-words.ts';
 import type { ClusterView, GroupView } from '../../../main/contract/views.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -89,6 +89,7 @@ export async function measureLag(request: EngineTransport['request'], polled: Gr
   const group = times?.group ?? polled;
   const partitions = group.partitions.map((partition, index) => ({ ...partition, ...times?.partitions[index] }));
   const problem = partitions.find((each) => each.lag !== null && typeof each.problem === 'string')?.problem;
+  const { missedRecords } = polled;
   const judged = chooseStatus(polled, group);
   return {
     ...judged,
@@ -103,7 +104,8 @@ export async function measureLag(request: EngineTransport['request'], polled: Gr
     isTimeBehindPartial: times?.isPartial ?? true,
     expiresInMs: times?.expiresInMs ?? null,
     warnings: [
-      ...listLagWarnings({ ...group, ...judged, partitions: addFirstFetches(group, polled) }),
+      ...(missedRecords === undefined ? [] : [describeMissedRecords(missedRecords)]),
+      ...listLagWarnings({ ...group, ...judged, missedRecords, partitions: addFirstFetches(group, polled) }),
       ...failures,
       ...(problem === undefined ? [] : [`Some times are unknown: ${problem}.`]),
     ],

@@ -111,13 +111,14 @@ export function addObservedStatuses(polled: ClusterView, running: ClusterView): 
   const observedGroups = new Map(running.groups.map((group) => [group.groupId, group]));
   const groups = polled.groups.map((group) => {
     const observed = observedGroups.get(group.groupId) ?? group;
-    const { diagnosis, lastIncident, unassignedTopics } = observed;
+    const { diagnosis, lastIncident, missedRecords, unassignedTopics } = observed;
     return {
       ...group,
       ...chooseStatus(observed, group),
       members: group.members.map((member) => ({ ...member, ...findMemberService(observed, member.memberId) })),
       partitions: addFirstFetches(group, observed),
       diagnosis,
+      missedRecords,
       ...(lastIncident && { lastIncident }),
       ...(unassignedTopics && { unassignedTopics }),
     };

@@ -38,7 +38,7 @@ import { partitionsOption, positiveIntegerOption, rejectCombinedOptions } from '
 import { formatTable } from '../output/table.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
 import { parsePositionOption, rejectTimeGivenAsOffset } from '../records/log-position.ts';
-import { fetchRunningClusterView } from '../running.ts';
+import { fetchRunningClusterView, sendRequestToRunningCluster } from '../running.ts';
 import { selectTarget } from '../target/select-target.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 import { identifyTopics } from '../../../main/contract/previewed.ts';
@@ -46,11 +46,21 @@ import { identifyTopics } from '../../../main/contract/previewed.ts';
 export async function run(args: string[], io = createStdioConsole()): Promise<number> {
   const { subcommand, parsed } = parseSubcommand('group', commands.group, args);
   if (subcommand === 'wait') return wait(parsed, io);
+  if (subcommand === 'dismiss') return dismiss(parsed, io);
   const action = { list, describe, reset, delete: remove }[subcommand];
   const readOnly = subcommand === 'list' || subcommand === 'describe';
   const target = selectTarget(parsed);
   const needsView = subcommand !== 'delete' || target.kind !== 'local' || !isConfirmed(parsed);
   return withCluster(target, { readOnly, needsView }, (opened) => action(opened, parsed, io));
+}
+
+async function dismiss(parsed: ArgumentsOf<'group'>, io: CommandConsole): Promise<number> {
+  const [target, groupId = ''] = [selectTarget(parsed), parsed.positionals[0]];
+  if (target.kind !== 'local') throw new UsageError('only the app counts the missed records of a connected cluster');
+  const { count } = await sendRequestToRunningCluster(target.dataDir, 'groups.dismissMissed', { groupId });
+  const text = count === 0 ? 'has no missed records' : `no longer reports its ${plural(count, 'missed record')}`;
+  printResult(io, parsed, { groupId, dismissed: count }, `${escapeToOneLine(groupId)} ${text}.`);
+  return 0;
 }
 
 const isConfirmed = ({ values }: ArgumentsOf<'group'>): boolean => values.yes === true && values['dry-run'] !== true;

@@ -9,10 +9,12 @@ import type {
   GroupJudgment,
   GroupStatusCause,
   GroupView,
+  MissedRecords,
 } from '../../contract/views.ts';
 import { formatAge, formatCount, formatList, formatPeriod, plural } from '../../core/text/format.ts';
 import { partitionName } from '../../core/ids.ts';
 import { buildMemberDisplayNames } from '../../core/clients/member-name.ts';
+import { describeClient } from './group-services.ts';
 import { findLibrarySettings, librarySettings, nameSetting, type LibrarySettings } from './client-settings.ts';
 
 type JudgedGroup = Pick<GroupView, 'judgment' | 'members' | 'partitions'>;
@@ -88,7 +90,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
   const rejection = brokersRejectingLogin === undefined ? '' : `: ${describeRejectedLogin(brokersRejectingLogin)}`;
   const { observation } = group.judgment;
   const hasExited = group.members.some((each) => each.memberId === memberId && each.exitedMs !== undefined);
-  const stalled = `${observation?.clientId ? `Client “${observation.clientId}”` : 'A consumer'} is stalled on ${names}.`;
+  const stalled = `${observation?.service || observation?.clientId ? describeClient(observation) : 'A consumer'} is stalled on ${names}.`;
   const sentences: Readonly<Record<GroupStatusCause, string>> = {
     restarted: `A consumer disconnected with uncommitted records in ${names}, and nothing has been committed there since.`,
     restarting: stalled,
@@ -107,6 +109,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
     'caught-up-where-visible': `The group is caught up on ${visibleTopicsPhrase}.`,
     shrinking: `${reader} is working off a backlog in ${names}.`,
     growing: `${reader} is behind in ${names}, and its lag is not shrinking.`,
+    overtaken: `The group has skipped deleted records in ${names}, so its commits do not show that it keeps up.`,
     'no-commit': `${reader} is not committing in ${names}, where records are waiting.${explainMissingCommits(group.judgment)}`,
     disconnected: `${reader} has ${hasExited ? 'exited' : 'disconnected'}, but still owns ${names}.`,
     unassigned: `No member reads ${names}${more > 0 ? '' : describeBacklog(group, partitions)}.`,
@@ -131,7 +134,7 @@ export function explainGroupStatus(group: JudgedGroup): string | null {
 
 /** States what was observed of the consumer, with a possible cause. Returns null if only its lag is known. */
 export function describeObservation({ cause, observation }: GroupJudgment): string | null {
-  const { count = 0, error = '', isFromMember, clientId = '' } = observation ?? {};
+  const { count = 0, error = '', isFromMember, clientId = '', service } = observation ?? {};
   const times = plural(count, 'time');
   const library = findLibrarySettings({ clientId, software: observation?.software });
   const pollInterval = nameSetting(library, 'pollInterval');
@@ -151,7 +154,7 @@ export function describeObservation({ cause, observation }: GroupJudgment): stri
     'stale-replica': `It fetches from broker ${observation?.brokerId}, whose replica is out of sync and has no newer records. Reconnect that broker, or make the consumer return to the leader by restarting it.`,
     refetching: `It fetched the same records ${times} without a commit; it may be retrying one of them${codec}.`,
     'left-group': `It left the group with uncommitted records, but ${connection}; ${sessionHint ?? `it may be hung, and have exceeded its ${pollInterval}`}.`,
-    'commits-refused': `${plural(count, 'commit')} of client “${clientId}” failed with ${error}${outsider}.`,
+    'commits-refused': `${plural(count, 'commit')} of ${describeClient({ clientId, service }, 'client')} failed with ${error}${outsider}.`,
     'commits-ended':
       'It is connected without membership, but its regular commits have stopped; its handler may be blocked.',
     'one-short':
@@ -179,6 +182,19 @@ function describeSessionLimit(observation: GroupJudgment['observation'], library
     : silence;
 }
 
+export function describeMissedRecords({ count, partitions, isObserved }: MissedRecords): string {
+  const more = partitions.length - namedTopicsMax;
+  const names = formatList([
+    ...partitions.slice(0, namedTopicsMax),
+    ...(more > 0 ? [plural(more, 'more partition')] : []),
+  ]);
+  const deleted = `${plural(count, 'record')} of ${names} ${count === 1 ? 'was' : 'were'} deleted before the group`;
+  const object = count === 1 ? 'it' : 'them';
+  return isObserved
+    ? `About ${deleted} read ${object}.`
+    : `${deleted} committed ${object}. Its consumer may have read some.`;
+}
+
 export function describeIncident({ sentence, endedWallMs }: GroupIncident, wallMs: number): string {
   if (endedWallMs === null) return `Last incident, whose partitions have had no commit since. At the time: ${sentence}`;
   return `Last incident, ended ${formatAge(Math.max(0, wallMs - endedWallMs))}. At the time: ${sentence}`;
@@ -202,13 +218,16 @@ const checkedCauses: Readonly<Record<GroupDiagnosis['cause'], DiagnosedGroup['ca
   idleMembers: undefined,
 };
 
-/** Lists the causes that a check cannot derive from two samples of the offsets. A group can have two entries. */
+/** Lists the causes that a check cannot derive from two samples of the offsets. A group can have several entries. */
 export function listDiagnosedGroups(groups: readonly GroupView[]): DiagnosedGroup[] {
   return groups.flatMap((group) => {
     const { groupId, diagnosis } = group;
     const cause = diagnosis && checkedCauses[diagnosis.cause];
     const own = diagnosis && cause ? [{ groupId, isStalled: false, reason: diagnosis.sentence, cause }] : [];
-    return [explainStatusToCheck(group) ?? [], own].flat();
+    const reason = group.missedRecords && describeMissedRecords(group.missedRecords);
+    const missed =
+      reason === undefined ? [] : [{ groupId, isStalled: false, reason, cause: 'missed-records' } as const];
+    return [explainStatusToCheck(group) ?? [], own, missed].flat();
   });
 }
 

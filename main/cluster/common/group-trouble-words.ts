@@ -1,7 +1,7 @@
 // Words the observed cause of a group's trouble, for cards, lanes and headlines.
 
 import type { GroupRates, GroupTrouble } from '../../contract/group-trouble.ts';
-import { formatAge, formatRate } from '../../core/text/format.ts';
+import { capitalize, formatAge, formatRate, plural } from '../../core/text/format.ts';
 
 export type GroupTroubleWords = {
   /** The state on a card, such as "No commit for 28 s". */
@@ -78,6 +78,10 @@ export function describeGroupTrouble(trouble: GroupTrouble, nowMs: number): Grou
       if (trouble.rates === undefined) return words('Falling behind', 'is falling behind');
       const rates = formatRates(trouble.rates);
       return words(`Reads ${rates}`, `is falling behind, and reads ${rates}`);
+    }
+    case 'missedRecords': {
+      const missed = `missed ${trouble.isObserved ? '' : 'up to '}${plural(trouble.count, 'record')}`;
+      return words(capitalize(missed), `has ${missed} that ${trouble.count === 1 ? 'was' : 'were'} deleted first`);
     }
     case 'missingTopic':
       return words(`Topic “${trouble.topic}” does not exist`, `subscribes to “${trouble.topic}”, which does not exist`);

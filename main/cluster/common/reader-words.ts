@@ -2,6 +2,7 @@
 
 import { formatDuration, formatList, plural } from '../../core/text/format.ts';
 import type { ClusterView, GroupView, ReaderView } from '../../contract/views.ts';
+import { describeClient } from './group-services.ts';
 
 type Facts = Pick<ClusterView, 'readers' | 'monotonicMs'>;
 
@@ -20,8 +21,11 @@ export function describeLastCommit({ lastCommitMs }: ReaderView, nowMs: number):
 }
 
 export function describeReader(reader: ReaderView, nowMs: number): string {
-  const { groupId, clientIds, topics } = reader;
-  const subject = clientIds.length > 1 ? `${clientIds.length} clients are` : `Client “${clientIds[0] ?? ''}” is`;
+  const { groupId, clientIds, service, topics } = reader;
+  const subject =
+    clientIds.length > 1 && service === undefined
+      ? `${clientIds.length} clients are`
+      : `${describeClient({ clientId: clientIds[0] ?? '', service })} is`;
   const object = topics.length > namesMax ? plural(topics.length, 'topic') : formatList(topics);
   const manner = groupId === null ? 'a group' : `membership; ${describeLastCommit(reader, nowMs)}`;
   // A client library can keep fetching for an application that hangs, so the group's status may be "stalled".

@@ -15,8 +15,10 @@ import { describeStartAtEnd, explainDenial, findMisspelling } from './group-diag
 import { clientOf, startupMs } from './group-signals.ts';
 import type { JudgedClient } from './judge-clients.ts';
 import { describeDisconnect } from './refusal-words.ts';
+import type { ServiceView, WriterName } from '../../contract/service-views.ts';
+import { findServiceOfClient } from '../common/group-services.ts';
 
-export type ObservedCluster = Pick<ClusterView, 'topics' | 'partitions' | 'groups' | 'monotonicMs'>;
+export type ObservedCluster = Pick<ClusterView, 'topics' | 'partitions' | 'groups' | 'monotonicMs' | 'services'>;
 /** `atMs` is the monotonic time of the latest occurrence. */
 export type ClientProblem = { readonly atMs: number; readonly sentence: string };
 type PendingProblem = { readonly atMs: number; readonly isRejection: boolean; readonly word: () => string | undefined };
@@ -45,6 +47,7 @@ export class ClientProblems {
   readonly #writes = new Map<string, ProducerTotals>();
   readonly #deliveries: LatestDeliveries;
   #topics: readonly string[] = [];
+  #services: readonly ServiceView[] | undefined;
   #sharedClientId: string | undefined;
 
   constructor(deliveries: LatestDeliveries) {
@@ -59,6 +62,7 @@ export class ClientProblems {
 
   observe(view: ObservedCluster, signals: readonly ConsumerSignal[], producers: readonly ProducerTotals[]): void {
     this.#topics = view.topics.flatMap(({ topic, internal }) => (internal ? [] : topic));
+    this.#services = view.services;
     for (const { topic } of view.topics) this.#everExisted.add(topic);
     for (const { topic, highWatermark } of view.partitions) if ((highWatermark ?? 0) > 0) this.#everWritten.add(topic);
     const logs = new Map(view.partitions.map((each) => [partitionName(each.topic, each.partition), each]));
@@ -173,7 +177,12 @@ export class ClientProblems {
 
   #addRejection(signal: ConsumerSignal): void {
     const sentence = describeRejection(signal);
-    if (sentence !== undefined) this.#add(sentence, signal.sinceMs, () => sentence, true);
+    if (sentence !== undefined)
+      this.#add(sentence, signal.sinceMs, () => describeRejection(signal, this.#findService(signal.clientId)), true);
+  }
+
+  #findService(clientId: string): string | undefined {
+    return findServiceOfClient(clientId, this.#services);
   }
 
   /** A client's rejections with one error share a line, so that a test of many topics cannot hide other problems. */
@@ -181,7 +190,10 @@ export class ClientProblems {
     const { clientId, topic, lastError } = totals;
     if (lastError === null) return;
     setBounded(this.#writes, `${topic} ${clientId}`, totals, problemsMax);
-    const word = () => describeRejectedWrites(clientId, lastError.name, [...this.#writes.values()]);
+    const word = () =>
+      describeRejectedWrites({ clientId, service: this.#findService(clientId) }, lastError.name, [
+        ...this.#writes.values(),
+      ]);
     this.#add(`rejected ${lastError.name} ${clientId}`, lastError.atMs, word, true);
   }
 
@@ -228,17 +240,21 @@ function listReadTopics(signal: ConsumerSignal): readonly string[] {
   return signal.kind === 'uncommitted' ? signal.partitions.map(topicOf) : [];
 }
 
-function describeRejection(signal: ConsumerSignal): string | undefined {
+function describeRejection(signal: ConsumerSignal, service?: string): string | undefined {
   if (signal.kind === 'unsupportedVersion' || signal.kind === 'authenticationFailed') return describeDisconnect(signal);
   if (signal.kind === 'rejected') {
     const { clientId, api, error } = signal;
-    return `Client ${clientId || 'without an id'}: ${api} was rejected with ${error}. ${errorMeaning(error, findLibrarySettings(signal))}`.trimEnd();
+    return `Client ${(service ?? clientId) || 'without an id'}: ${api} was rejected with ${error}. ${errorMeaning(error, findLibrarySettings(signal))}`.trimEnd();
   }
   if (signal.kind !== 'topicDenied' && signal.kind !== 'groupDenied') return undefined;
   return `${'groupId' in signal ? `Group ${signal.groupId}: ` : ''}${explainDenial([signal])?.sentence}`;
 }
 
-function describeRejectedWrites(clientId: string, error: string, all: readonly ProducerTotals[]): string | undefined {
+function describeRejectedWrites(
+  { clientId, service }: WriterName,
+  error: string,
+  all: readonly ProducerTotals[],
+): string | undefined {
   const own = all.filter(
     (each) => each.clientId === clientId && each.lastError?.name === error && each.rejectedRecords > 0,
   );
@@ -247,5 +263,5 @@ function describeRejectedWrites(clientId: string, error: string, all: readonly P
   const topics = own.length > 3 ? plural(own.length, 'topic') : formatList(own.map(({ topic }) => topic));
   const records = `${plural(count, 'record')} for ${topics} ${count === 1 ? 'was' : 'were'} rejected`;
   const meaning = errorMeaning(error, findLibrarySettings({ clientId }));
-  return `Producer ${clientId || 'without a client id'}: ${records}, last with ${error}. ${meaning}`.trimEnd();
+  return `Producer ${(service ?? clientId) || 'without a client id'}: ${records}, last with ${error}. ${meaning}`.trimEnd();
 }

@@ -6,6 +6,7 @@ import type { StuckClient } from '../../contract/stuck-clients.ts';
 import type { ClusterView, PartitionView, ProducerView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import { computeLinkCondition, type LinkEnd } from '../../core/faults/link-conditions.ts';
+import { describeClient } from '../common/group-services.ts';
 
 type Partition = Pick<PartitionView, 'partition' | 'leader'> & {
   readonly replicas: readonly { readonly brokerId: number }[];
@@ -58,8 +59,7 @@ export function findCutOffProducers(
         .toSorted((one, other) => isUnreachable(other) - isUnreachable(one))
         .flatMap((each) => explain(topic, each));
       if (cause === undefined) return [];
-      const unnamed = clientId === '' ? 'A client without an id' : `Client “${clientId}”`;
-      const client = service ?? unnamed;
+      const client = describeClient({ clientId, service });
       const sentence = `${client} gets no acknowledgements from a part of topic ${topic}. ${cause}`;
       return {
         clientId,

@@ -5,6 +5,7 @@ import { findClosestName } from '../../core/text/closest-name.ts';
 import type { ConsumerSignal } from '../../core/clients/consumer-signals.ts';
 import type { ClusterViewBuilder } from '../live-state/cluster-view.ts';
 import { isExperimentGroup } from '../../contract/ownership.ts';
+import { findProcessClient, serviceField } from '../services/senders.ts';
 import { findCutOffProducers } from './cut-off-producers.ts';
 import { diagnoseAbsentGroup, diagnoseGroup, type DiagnosisEvidence } from './group-diagnosis.ts';
 import { matchSignalsWithGroups } from './group-signals.ts';
@@ -49,7 +50,10 @@ export class GroupDiagnoser {
   ): boolean {
     const view = this.#view;
     const signals = reported?.some(isEvidence) === true ? reported : [];
-    const readers = findReaders(signals, all, view.facts);
+    const readers = findReaders(signals, all, view.facts).map((reader) => {
+      const service = this.#findServiceOfReader(reader, signals);
+      return service === undefined ? reader : { ...reader, service };
+    });
     const readersByGroup = new Map(readers.map((reader) => [reader.groupId, reader]));
     const byGroup = matchSignalsWithGroups(signals, nowMs);
     // A group that has no consumer, evidence or new events cannot get a diagnosis, but it can lose one.
@@ -137,8 +141,27 @@ export class GroupDiagnoser {
       likelyTopic: (topic: string) => this.#likelyTopic(topic, nowMs),
       findActiveGroup: (groupId: string) => view.groupViews([groupId]).find(({ members }) => members.length > 0),
       isEmptyGroup: (groupId: string) => view.groupViews([groupId]).some(({ state }) => state === 'Empty'),
+      findService: (signal: ConsumerSignal) => this.#findService(signal),
     };
     return judgeClients(signals, cluster, nowMs);
+  }
+
+  #findService({ connectionId, clientId }: ConsumerSignal): string | undefined {
+    const { services } = this.#view.clients;
+    const brokerIds = this.#view.brokerViews().map(({ id }) => id);
+    return brokerIds
+      .map((id) => serviceField(findProcessClient(services.findSender(id, connectionId, clientId))).service)
+      .find((name) => name !== undefined);
+  }
+
+  #findServiceOfReader({ groupId, clientIds, topics }: ReaderView, signals: readonly ConsumerSignal[]) {
+    const isOwn = (signal: ConsumerSignal): boolean =>
+      groupId === null
+        ? signal.kind === 'fetching' && signal.topics.some((topic) => topics.includes(topic))
+        : 'groupId' in signal && signal.groupId === groupId;
+    const own = signals.filter((each) => each.closedMs === null && clientIds.includes(each.clientId) && isOwn(each));
+    const names = new Set(own.map((signal) => this.#findService(signal)));
+    return names.size === 1 ? [...names][0] : undefined;
   }
 
   /** Returns the group's retained events as of the last `update`, oldest first. */

@@ -99,6 +99,7 @@ it('reports repeated rebalances, but not a burst at startup or rebalances that h
     return diagnoseGroup(groupOf(), evidenceOf([], { events }))?.sentence;
   };
   expect(diagnose(25_000, 35_000, 45_000, 55_000)).toContain('rebalanced 4 times in the last minute');
+  expect(diagnose(32_000, 36_000, 40_000, 44_000, 48_000)).toBeUndefined();
   expect(diagnose(55_000, 55_100, 55_200, 55_300)).toBeUndefined();
   expect(diagnose(5000, 15_000, 25_000, 35_000)).toBeUndefined();
 });

@@ -58,7 +58,7 @@ const rebalancePeriodsMin = 4;
 const minuteMs = 60_000;
 /** Healthy members rejoin within their heartbeat interval, and a new group waits for more. Both are 3 s by default. */
 const longRebalanceMs = 7000;
-/** Rebalances count as over after this time without one. */
+/** Rebalances count as over once the pause is half as long again as their longest gap, and at the latest after this. */
 const settledMs = 20_000;
 
 type Assignments = Pick<GroupView, 'members' | 'partitions'>;
@@ -190,9 +190,15 @@ export function findMisspelling(
   return stemOf(likely) === stemOf(topic) ? undefined : likely;
 }
 
-function explainDeadMember({ awaitedMembers = [] }: GroupView): GroupDiagnosis | undefined {
+function explainDeadMember({ awaitedMembers = [], members: all }: GroupView): GroupDiagnosis | undefined {
   if (awaitedMembers.length === 0) return undefined;
-  const clients = formatList([...new Set(awaitedMembers.map(({ clientId }) => clientId || 'no client id'))]);
+  const names = awaitedMembers.map(({ clientId }) => {
+    const own = all.filter((each) => each.clientId === clientId);
+    const gone = own.filter(({ disconnectedMs }) => disconnectedMs !== undefined);
+    const services = new Set((gone.length > 0 ? gone : own).map(({ service }) => service));
+    return (services.size === 1 ? [...services][0] : undefined) ?? (clientId || 'no client id');
+  });
+  const clients = formatList([...new Set(names)]);
   const members = awaitedMembers.length === 1 ? 'a member' : plural(awaitedMembers.length, 'member');
   const sentence = `The group waits for ${members} (${clients}) that disconnected without leaving, as a killed process does.`;
   return { cause: 'deadMember', sentence };
@@ -247,7 +253,9 @@ function explainMemberChanges({ events, monotonicMs }: DiagnosisEvidence): Group
 
 function isConstant(timesMs: readonly number[], nowMs: number): boolean {
   const periods = new Set(timesMs.map((atMs) => Math.floor(atMs / rebalancePeriodMs)));
-  return periods.size >= rebalancePeriodsMin && nowMs - Math.max(...timesMs) <= settledMs;
+  const gapsMs = timesMs.slice(1).map((atMs, index) => atMs - (timesMs[index] ?? atMs));
+  const patienceMs = Math.min(settledMs, Math.max(rebalancePeriodMs, 1.5 * Math.max(...gapsMs)));
+  return periods.size >= rebalancePeriodsMin && nowMs - Math.max(...timesMs) <= patienceMs;
 }
 
 /** Lists the assigned partitions, each with its member's client id and that client's signals about it. */

@@ -104,3 +104,14 @@ test('skipping a record or undoing that does not end an incident before a consum
   expect(incidents.observe(judged(40, 'rewound', 'rewound'), [], 25)?.endedWallMs).toBeNull();
   expect(incidents.observe(judged(90, 'catching-up', 'shrinking'), [], 30)?.endedWallMs).toBe(30);
 });
+
+test('an incident names the service of a member that timed out', () => {
+  const incident = new GroupIncidents().observe(
+    groupAt(100),
+    [removal('no heartbeat', 6000)],
+    9,
+    false,
+    () => 'mailer',
+  );
+  expect(incident?.sentence).toMatch(/^Member mailer was removed/);
+});

@@ -13,6 +13,8 @@ const pollTimeoutReason = 'poll timeout has expired';
 /** An incident keeps its most specific explanation. A stall explains more than the milder states around it. */
 const specificities = { interruption: 0, stall: 1, knownCause: 2 } as const;
 
+/** Returns the service of a member, which may have left. */
+type ServiceLookup = (memberId: string) => string | undefined;
 type Explanation = { readonly sentence: string; readonly specificity: number; readonly memberId: string | null };
 type OpenIncident = {
   explanation: Explanation;
@@ -35,6 +37,7 @@ export class GroupIncidents {
     events: readonly JournalEvent[],
     wallMs: number,
     isDead = false,
+    findService: ServiceLookup = () => undefined,
   ): GroupIncident | undefined {
     const current = explainIncident(group);
     const isOld = !group.status && group.judgment?.coverage === 'old';
@@ -49,19 +52,19 @@ export class GroupIncidents {
       this.#last = { sentence: describeOutcome(this.#open.explanation, group), endedWallMs: wallMs };
       this.#open = null;
     }
-    this.#observeRemoval(group, findLastRemoval(events));
+    this.#observeRemoval(group, findLastRemoval(events), findService);
     if (this.#open === null) return this.#last;
     if (current !== null || isOld) return undefined;
     return { sentence: describeOutcome(this.#open.explanation, group), endedWallMs: null };
   }
 
-  #observeRemoval({ coordinator }: GroupView, removal: JournalEvent | undefined): void {
+  #observeRemoval({ coordinator }: GroupView, removal: JournalEvent | undefined, findService: ServiceLookup): void {
     if (removal === this.#lastRemoval) return;
     this.#lastRemoval = removal;
     if (removal?.entry.kind !== 'group.memberRemoved') return;
     // A former coordinator that is cut off expires the sessions of the members that have moved to the new one.
     if (removal.source !== `broker-${coordinator}`) return;
-    const sentence = describeTimeout(removal);
+    const sentence = describeTimeout(removal, findService(removal.entry.memberId));
     if (sentence === null) return;
     this.#last = { sentence, endedWallMs: removal.wallMs };
     const { knownCause } = specificities;
@@ -109,12 +112,13 @@ function describeOutcome({ sentence, memberId }: Explanation, { members }: Group
 const findLastRemoval = (events: readonly JournalEvent[]): JournalEvent | undefined =>
   events.findLast(({ entry }) => entry.kind === 'group.memberRemoved');
 
-function describeTimeout({ entry }: JournalEvent): string | null {
+function describeTimeout({ entry }: JournalEvent, service: string | undefined): string | null {
   if (entry.kind !== 'group.memberRemoved') return null;
+  const member = `Member ${service ?? entry.memberId}`;
   if (entry.expiredSessionMs !== undefined)
-    return `Member ${entry.memberId} was removed, because it sent no heartbeat for ${formatPeriod(entry.expiredSessionMs)}.`;
+    return `${member} was removed, because it sent no heartbeat for ${formatPeriod(entry.expiredSessionMs)}.`;
   if (!entry.reason.includes(pollTimeoutReason)) return null;
-  return `Member ${entry.memberId} hung or was too slow: it left the group, because it had not polled within max.poll.interval.ms.`;
+  return `${member} hung or was too slow: it left the group, because it had not polled within max.poll.interval.ms.`;
 }
 
 /** Adds to an observation that the client's last member was removed for missing heartbeats, and did not leave. */

@@ -26,6 +26,7 @@ const kindsByCause: Readonly<Record<GroupStatusCause, PlainTroubleKind | 'gone' 
   'commits-ended': 'noCommit',
   'old-commit': 'noCommit',
   growing: 'slow',
+  overtaken: 'slow',
   unassigned: 'unassigned',
   restarting: 'restarting',
   rejoining: 'repeating',
@@ -110,7 +111,14 @@ export class GroupTroubles {
       this.#rates.observe(group, evidence.nowMs);
       this.#trackDeparture(group, evidence.events);
     }
-    const cause = this.#findCause(group, evidence);
+    const found = this.#findCause(group, evidence);
+    const { missedRecords: missed } = group;
+    // A loss outlasts its cause, but it must not hide that the consumer has since crashed or hung.
+    const isMilder = found === undefined || ['slow', 'lateCommit', 'rebalancing'].includes(found.kind);
+    const cause: GroupTroubleCause | undefined =
+      missed !== undefined && isMilder
+        ? { kind: 'missedRecords', count: missed.count, isObserved: missed.isObserved }
+        : found;
     return (this.#trouble = cause && dateTrouble(cause, this.#trouble, evidence.nowMs));
   }
 

@@ -44,6 +44,11 @@ function judge(changes: Partial<RefusalSignal>, cluster: Partial<RefusingCluster
   return judgeClients([refusal, { ...refusal, connectionId: '2' }], evidence, nowMs).map(({ sentence }) => sentence);
 }
 
+test('a refusal names the service on its connection instead of the client id', () => {
+  const findService = ({ connectionId }: RefusalSignal) => (connectionId === '2' ? 'validator' : undefined);
+  expect(judge({}, { findService })).toEqual([expect.stringMatching(/^validator could not join group billing/)]);
+});
+
 test('a refused member is reported once, with its client, its group and its assignors', () => {
   expect(judge({})).toEqual([
     'Client “new” could not join group billing (INCONSISTENT_GROUP_PROTOCOL). The group uses the assignor range, but the consumer offers only cooperative-sticky. Add range to its list of assignors. If its library lacks it, stop the group’s members before you start this consumer.',

@@ -37,7 +37,9 @@ export function judgeClients(
     if (client === null) continue;
     const key = JSON.stringify([signal.principal, client.clientId ?? client.sentence, client.subject, client.reason]);
     const first = found.get(key) ?? client;
-    found.set(key, { ...first, lastMs: Math.max(first.lastMs, client.lastMs) });
+    // The process of a client's first connection may have exited before it was looked up.
+    const named = first.service === undefined && client.service !== undefined ? client : first;
+    found.set(key, { ...named, lastMs: Math.max(first.lastMs, client.lastMs) });
   }
   const rankOf = ({ subject }: StuckClient): number => (subject.kind === 'group' ? 0 : 1);
   return [...found.values()].sort((one, other) => rankOf(one) - rankOf(other)).slice(0, clientsMax);
@@ -62,8 +64,18 @@ function judgeRefusal(
   if (!isCurrent(refusal, nowMs) || isOwnClient(refusal, cluster.ownership)) return null;
   const explanation = explainRefusal(refusal, cluster);
   if (explanation === null) return null;
-  const sentence = `${describeRefusal(refusal)} ${explanation}`.trimEnd();
-  return { clientId, subject: { kind: subject.kind, name: subject.name }, reason, api, error, sentence, lastMs };
+  const service = cluster.findService?.(refusal);
+  const sentence = `${describeRefusal(refusal, service)} ${explanation}`.trimEnd();
+  return {
+    clientId,
+    ...(service !== undefined && { service }),
+    subject: { kind: subject.kind, name: subject.name },
+    reason,
+    api,
+    error,
+    sentence,
+    lastMs,
+  };
 }
 
 function isCurrent({ reason, subject, sinceMs, lastMs, closedMs }: RefusalSignal, nowMs: number): boolean {

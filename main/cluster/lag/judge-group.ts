@@ -251,7 +251,9 @@ function judgeProgress(partition: PartitionEvidence, waitedMs: number, group: Gr
     return unread === 'records' && waitedMs >= member.stallMs ? 'neglected' : 'unassigned';
   if (group.disconnectedIds?.has(member.memberId) === true && waitedMs < member.stallMs)
     return unread === 'records' ? 'disconnected' : 'disconnected-unchecked';
-  if (isRestarting) return 'restarted';
+  // A successor that commits elsewhere has not reached this partition yet, so the disconnect is over.
+  const hasSuccessor = (member.sinceCommitMs ?? Infinity) < Math.min(member.overdueMs, partition.sinceHandoverMs ?? 0);
+  if (isRestarting && !hasSuccessor) return 'restarted';
   if (waitedMs >= Math.min(member.overdueMs, member.stallMs)) {
     if (unread === 'unchecked') return 'unobserved';
     if (hasNewOwner(partition) && group.wasStalled !== true) return 'unobserved';

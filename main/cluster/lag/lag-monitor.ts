@@ -16,9 +16,11 @@ import {
   type GroupAlert,
   type GroupLagTimes,
 } from '../../contract/lag-views.ts';
+import { isExperimentGroup } from '../../contract/ownership.ts';
 import { explainGroupStatus } from '../common/group-status-words.ts';
+import { findServiceOfMember } from '../common/group-services.ts';
 import { findReader } from '../common/reader-words.ts';
-import type { ClusterView, GroupPartitionView, GroupView } from '../../contract/views.ts';
+import type { ClusterView, GroupJudgment, GroupPartitionView, GroupView } from '../../contract/views.ts';
 import type { ConsumerSignal } from '../../core/clients/consumer-signals.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -32,6 +34,7 @@ import { HoldMonitor } from './hold-monitor.ts';
 import { judgeGroup } from './judge-group.ts';
 import { LagStore, type LagStoreLocation } from './lag-store.ts';
 import { buildLagTimes } from './lag-times.ts';
+import { judgeOvertaken, summarizeMissedRanges } from './missed-records.ts';
 import { MonitoredGroups, type MonitoredGroup } from './monitored-groups.ts';
 import { TopicRetentionCache } from './topic-retention.ts';
 import { OldestUnreadRecordCache } from './unread-records.ts';
@@ -53,9 +56,13 @@ export type LagMonitorOptions = {
   hasPage?(): boolean;
   /** Whether Highwater itself has just committed the group's current offsets. */
   isOwnCommit?(group: GroupView): boolean;
+  /** Whether Start clean is running. */
+  isCleaning?(): boolean;
 };
 
 const saveIntervalMs = 5 * 60_000;
+/** The brokers report the deletions of Start clean within this time after its end. */
+const cleanReportedMs = 3000;
 /**
  * For a group without members, `observe` checks a partition for unread records only if its lag is at most this. A small
  * lag may consist only of markers and aborted records, and it takes a fetch to find out. Larger lags are not checked,
@@ -82,6 +89,7 @@ export class LagMonitor {
   #groupsWithCommitter: ReadonlySet<string> = new Set();
   /** The positions to look up besides the groups' own, by partition and offset. */
   readonly #extraLookups = new Map<string, GroupPartitionView>();
+  #cleaningUntilMs = -Infinity;
   #isRefreshing = false;
   #isStopped = false;
 
@@ -95,12 +103,28 @@ export class LagMonitor {
     this.#holds = new HoldMonitor(options.client, options.clock, (each) => this.#oldestUnreadRecords.get(each));
   }
 
-  handlers(): Pick<EndpointHandlers, 'groups.lagTimes' | 'groups.lagHistory' | 'groups.signals' | 'groups.watch'> {
+  handlers(): Pick<
+    EndpointHandlers,
+    'groups.lagTimes' | 'groups.lagHistory' | 'groups.signals' | 'groups.watch' | 'groups.dismissMissed'
+  > {
     const { clock, view, onViewChange } = this.#options;
     return {
       'groups.lagTimes': ({ groupIds, findsTransactions }) => this.#lagTimes(groupIds, findsTransactions === true),
       'groups.lagHistory': ({ groupId }) => this.#store.view(groupId, clock.wallMs()),
       'groups.signals': () => this.#options.consumerSignals?.() ?? null,
+      'groups.dismissMissed': ({ groupId }) => {
+        const ranges = this.#store.missedRangesOf(groupId);
+        const count = summarizeMissedRanges(ranges)?.count ?? 0;
+        if (count === 0) return { count };
+        // The ranges stay, so that the same offsets are not counted again.
+        this.#store.setMissedRanges(
+          groupId,
+          ranges.map((each) => ({ ...each, from: each.until, count: 0 })),
+        );
+        this.#save();
+        this.#reassess([groupId]);
+        return { count };
+      },
       'groups.watch': ({ groupId, isWatched }) => {
         this.#store.setWatched(groupId, isWatched);
         if (view.updateGroupAssessment(groupId, { isWatched })) onViewChange();
@@ -114,6 +138,7 @@ export class LagMonitor {
     if (this.#isStopped) return;
     const { clock, view, onViewChange } = this.#options;
     const nowMs = clock.monotonicMs();
+    if (this.#options.isCleaning?.() === true) this.#cleaningUntilMs = nowMs + cleanReportedMs;
     const signals = this.#options.consumerSignals?.() ?? null;
     let hasChanged = this.#diagnoser.update(groups, signals, nowMs, (group) => this.#holds.diagnose(group));
     this.#wakeAffectedGroups(brokers);
@@ -210,6 +235,7 @@ export class LagMonitor {
     const lookUp = (partition: GroupPartitionView) => this.#oldestUnreadRecords.get(partition);
     const isTopicVisible =
       loginScope?.topics === 'partial' ? (topic: string) => view.topicIdOf(topic) !== null : undefined;
+    const findService = (memberId: string) => view.clients.services.identifyMember(memberId).service;
     const partitionsByTopic = new Map<string, ClusterView['partitions']>();
     const findStaleEnd = (groupPartition: GroupPartitionView, brokerId: number): number | null => {
       const { topic, partition } = groupPartition;
@@ -224,6 +250,7 @@ export class LagMonitor {
       // Old offsets would make the group look stalled, so they are not added to its history.
       const isOld =
         coverage === 'old' || !running.has(group.coordinator) || gaps.some((gap) => isGapOfGroup(gap, group));
+      if (isOld || !state.progress.isCurrent(readMs)) state.missed.interrupt();
       if (!state.progress.isCurrent(readMs)) state.progress = new GroupStatusTracker();
       if (isOld) state.progress.interrupt();
       const isRead = findReader(view.facts, group.groupId) !== undefined;
@@ -262,17 +289,18 @@ export class LagMonitor {
         listExitsMs,
       });
       const explained = addExpiredSession(state.hold.explain(withState, hold, readMs), events);
-      const judged = {
+      const missedRecords = this.#countMissedRecords(group, state, { isOld, isRead });
+      const verdict = {
         status,
+        missedRecords,
         judgment: {
-          ...(explained.observation === undefined
-            ? explained
-            : addClientSoftware(explained, group.groupId, this.#options.consumerSignals?.() ?? [])),
+          ...this.#identifyObservedClient(explained, group),
           ...(isRejected && { brokersRejectingLogin }),
           ...(hiddenTopics.length > 0 && { hiddenTopics }),
         },
         isWatched,
       };
+      const judged = judgeOvertaken(verdict, missedRecords, clock.wallMs());
       const unattendedLag = state.growth.observe(group, { nowMs: readMs, wallMs: clock.wallMs() }, lookUp);
       if (unattendedLag !== undefined) state.dueMs = Math.min(state.dueMs, state.growth.untilMs);
       const trouble = state.troubles.observe(
@@ -287,7 +315,13 @@ export class LagMonitor {
       if (trouble !== undefined && state.troubles.untilMs > readMs)
         state.dueMs = Math.min(state.dueMs, state.troubles.untilMs);
       const isDead = state.troubles.hasCrashed && group.members.length === 0 && !state.progress.isRead;
-      const lastIncident = state.incidents.observe({ ...group, ...judged }, events, clock.wallMs(), isDead);
+      const lastIncident = state.incidents.observe(
+        { ...group, ...judged },
+        events,
+        clock.wallMs(),
+        isDead,
+        findService,
+      );
       const assessment = { ...judged, lastIncident, unattendedLag, trouble };
       if (!isOld) this.#recordLag(group, isWatched);
       const known = judgment.cause === 'caught-up-where-visible' ? 'caught-up' : status;
@@ -298,6 +332,40 @@ export class LagMonitor {
       state.lastStatus = known ?? state.lastStatus;
       return assessment;
     };
+  }
+
+  #countMissedRecords(group: GroupView, state: MonitoredGroup, { isOld, isRead }: Record<'isOld' | 'isRead', boolean>) {
+    const { clock, view, isCleaning } = this.#options;
+    const { groupId } = group;
+    // A drill counts what its own groups skip.
+    if (isExperimentGroup(view.facts, groupId)) return undefined;
+    const known = this.#store.missedRangesOf(groupId);
+    const ranges = isOld
+      ? known
+      : state.missed.observe(group, known, {
+          wallMs: clock.wallMs(),
+          activity: view.consumers.find(groupId),
+          lookUp: (partition) => this.#oldestUnreadRecords.get(partition),
+          isRead,
+          isCleaning: isCleaning?.() === true || clock.monotonicMs() < this.#cleaningUntilMs,
+        });
+    if (ranges !== known) {
+      this.#store.setMissedRanges(groupId, ranges);
+      // The first loss is saved with this observation, so that a kill cannot make it vanish.
+      if (summarizeMissedRanges(known) === undefined) this.#unsavedSinceMs = -Infinity;
+      this.#unsavedSinceMs ??= clock.monotonicMs();
+    }
+    return summarizeMissedRanges(ranges);
+  }
+
+  /** Adds the library and the service of the client that the brokers observed. */
+  #identifyObservedClient(judgment: GroupJudgment, group: GroupView): GroupJudgment {
+    if (judgment.observation === undefined) return judgment;
+    const { view, consumerSignals } = this.#options;
+    const member = { memberId: '', clientId: judgment.observation.clientId };
+    const service = findServiceOfMember(group, member, view.facts.services);
+    const observation = { ...judgment.observation, ...(service !== undefined && { service }) };
+    return addClientSoftware({ ...judgment, observation }, group.groupId, consumerSignals?.() ?? []);
   }
 
   /** Returns the time at which the view's offsets were read. Between two polls, no wait is known to have grown. */

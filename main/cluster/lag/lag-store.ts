@@ -1,16 +1,22 @@
-// Persists a cluster's lag history and the list of groups that the user watches. They are stored in separate files, so
-// that the list survives if the history file is damaged. A file that cannot be read is reported and treated as empty.
+// Persists a cluster's lag history, the records that its groups have missed, and the list of groups that the user watches.
+// They are stored in separate files, so that damage to one leaves the others.
+// A file that cannot be read is reported and treated as empty.
 
 import * as v from 'valibot';
 import type { LagHistoryView } from '../../contract/lag-views.ts';
+import { setBounded } from '../../core/collections/set-bounded.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { LagHistory, storedLagHistorySchema } from './lag-history.ts';
+import { storedMissedRecordsSchema, type MissedRange } from './missed-records.ts';
 
 const historyFile = 'lag-history.json';
 const watchedFile = 'watched-groups.json';
+const missedFile = 'missed-records.json';
 const watchedMax = 500;
+const missedGroupsMax = 1000;
+const noRanges: readonly MissedRange[] = [];
 
 export type LagStoreLocation = { readonly disk: Disk; readonly pathOf: (name: string) => string };
 
@@ -18,6 +24,7 @@ export class LagStore {
   readonly history: LagHistory;
   readonly #files: LagStoreLocation | null;
   readonly #clusterId: string;
+  readonly #missed: Map<string, readonly MissedRange[]>;
   #watched: ReadonlySet<string>;
   readonly #readProblems: string[] = [];
   #writeProblem: string | null = null;
@@ -31,6 +38,17 @@ export class LagStore {
     // another cluster.
     this.history = new LagHistory(stored?.clusterId === clusterId ? stored.groups : []);
     this.#watched = new Set(this.#read(watchedFile, v.array(v.string()), 'groups must be watched again'));
+    const missed = this.#read(missedFile, storedMissedRecordsSchema, 'the counts of missed records were reset');
+    this.#missed = new Map(missed?.clusterId === clusterId ? missed.groups : []);
+  }
+
+  missedRangesOf(groupId: string): readonly MissedRange[] {
+    return this.#missed.get(groupId) ?? noRanges;
+  }
+
+  /** The ranges are written with the next `save`. */
+  setMissedRanges(groupId: string, ranges: readonly MissedRange[]): void {
+    setBounded(this.#missed, groupId, ranges, missedGroupsMax);
   }
 
   get watched(): ReadonlySet<string> {
@@ -58,7 +76,7 @@ export class LagStore {
   }
 
   /**
-   * Saves the lag history. A write failure must not interrupt a shutdown, so the error is caught and later shown with
+   * Saves the lag history and the missed records. A write failure must not interrupt a shutdown, so the error is caught and later shown with
    * the lag history.
    */
   save(): void {
@@ -66,6 +84,10 @@ export class LagStore {
     try {
       const bytes = this.history.serialize(this.#clusterId, this.#watched);
       this.#files.disk.writeFileAtomic(this.#files.pathOf(historyFile), bytes);
+      if (this.#missed.size > 0) {
+        const missed = JSON.stringify({ clusterId: this.#clusterId, groups: [...this.#missed] });
+        this.#files.disk.writeFileAtomic(this.#files.pathOf(missedFile), Buffer.from(missed));
+      }
       this.#writeProblem = null;
     } catch (error) {
       this.#writeProblem = `The lag history could not be saved: ${errorMessage(error)}.`;

@@ -6,6 +6,7 @@ import { isSameReading } from '../live-state/known-groups.ts';
 import { GroupIncidents } from './group-incidents.ts';
 import { GroupTroubles } from './group-trouble.ts';
 import { LagGrowth } from './lag-growth.ts';
+import { MissedRecordCounter } from './missed-records.ts';
 import { KnownStates } from './known-states.ts';
 import { TransactionHold } from './transaction-hold.ts';
 import { GroupStatusTracker } from './group-progress.ts';
@@ -17,6 +18,7 @@ export type MonitoredGroup = {
   readonly hold: TransactionHold;
   readonly knownStates: KnownStates;
   readonly growth: LagGrowth;
+  readonly missed: MissedRecordCounter;
   readonly troubles: GroupTroubles;
   /** Before this time, the group's assessment can change only if its view or the state of the cluster does. */
   dueMs: number;
@@ -58,6 +60,7 @@ export class MonitoredGroups {
             hold: new TransactionHold(),
             knownStates: new KnownStates(),
             growth: new LagGrowth(),
+            missed: new MissedRecordCounter(),
             troubles: new GroupTroubles(),
             lastStatus: null,
             dueMs: -Infinity,

@@ -8,6 +8,7 @@ import { offsetsTopic, transactionsTopic } from '../../core/partitions/internal-
 import { findLibrarySettings, nameSetting, type LibrarySettings } from '../common/client-settings.ts';
 import { describeUncreatableTopic, findUncreatableTopics } from '../common/coordinator-topics.ts';
 import { errorMeaning } from '../common/error-advice.ts';
+import { describeClient } from '../common/group-services.ts';
 import { explainAssignors } from './assignor-advice.ts';
 
 type Partition = Pick<PartitionView, 'topic' | 'partition' | 'leader' | 'inSyncReplicas' | 'inSyncMin'> & {
@@ -27,10 +28,15 @@ export type RefusingCluster = {
   findActiveGroup(groupId: string): Pick<GroupView, 'protocolType' | 'assignor'> | undefined;
   /** Returns false if the group has members or its state is unknown. */
   isEmptyGroup(groupId: string): boolean;
+  /** Returns the service on the signal's connection, unless it is unknown or named after the client id. */
+  readonly findService?: (signal: RefusalSignal) => string | undefined;
 };
 
 /** States which request of which client was refused. */
-export function describeRefusal({ clientId, api, error, subject: { kind, name } }: RefusalSignal): string {
+export function describeRefusal(
+  { clientId, api, error, subject: { kind, name } }: RefusalSignal,
+  service?: string,
+): string {
   const actions: Readonly<Record<string, string>> = {
     Metadata: `use ${error === 'LEADER_NOT_AVAILABLE' ? 'all of ' : ''}topic ${name}`,
     FindCoordinator: `find the coordinator of ${kind === 'group' ? 'group' : 'transactional id'} ${name}`,
@@ -41,7 +47,7 @@ export function describeRefusal({ clientId, api, error, subject: { kind, name } 
     EndTxn: `end the transaction of ${name}`,
     Produce: `write to topic ${name}`,
   };
-  const client = clientId === '' ? 'A client without an id' : `Client “${clientId}”`;
+  const client = describeClient({ clientId, service });
   return `${client} could not ${actions[api] ?? `join group ${name}`} (${error}).`;
 }
 

@@ -51,7 +51,9 @@ export function buildGroupView(
     const committedOffset = committedOf(committed.get(key)?.committedOffset);
     const share = shared.get(key);
     const position = committedOffset ?? share?.startOffset ?? null;
-    const deletedUnread = position === null || range.start === null ? 0 : range.start - position;
+    // A consumer can still be working through records that it fetched before they were deleted.
+    const isFetched = (fetches?.[key]?.fetchedOffset ?? -1) >= (range.start ?? 0);
+    const deletedUnread = position === null || range.start === null || isFetched ? 0 : range.start - position;
     const isBeyondEnd = range.freshness === 'current' && (committedOffset ?? -1) > (range.end ?? Infinity);
     const lastOwner = fetches?.[key]?.lastOwner;
     return {

@@ -32,7 +32,7 @@ export type KnownGroup = {
   /** The group's health status, its diagnosis and whether the user watches its lag. The lag monitor sets them. */
   assessment: Pick<
     GroupView,
-    'status' | 'judgment' | 'diagnosis' | 'lastIncident' | 'isWatched' | 'unattendedLag' | 'trouble'
+    'status' | 'judgment' | 'diagnosis' | 'lastIncident' | 'isWatched' | 'unattendedLag' | 'trouble' | 'missedRecords'
   >;
   /** The attributed fetches by partition name. The lag monitor sets them. */
   fetches: Readonly<Record<string, PartitionFetches>> | undefined;

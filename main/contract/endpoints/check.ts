@@ -9,6 +9,7 @@ import { checkedProducerSchema } from '../observed-producers.ts';
 
 const stuckClientSchema = v.object({
   clientId: v.nullable(v.string()),
+  service: v.optional(v.string()),
   subject: v.object({ kind: v.picklist(['group', 'topic', 'transactionalId', 'cluster']), name: v.string() }),
   reason: v.picklist(stuckReasons),
   api: v.nullable(v.string()),
@@ -20,7 +21,7 @@ const diagnosedGroupSchema = v.object({
   groupId: v.string(),
   isStalled: v.boolean(),
   reason: v.string(),
-  cause: v.optional(v.picklist(['transaction', 'started-at-end', 'rebalances', 'other'])),
+  cause: v.optional(v.picklist(['transaction', 'started-at-end', 'rebalances', 'missed-records', 'other'])),
 }) satisfies v.GenericSchema<DiagnosedGroup>;
 
 export const checkSampleIntervalMsMax = 15 * 60_000;

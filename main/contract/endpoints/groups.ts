@@ -58,6 +58,8 @@ export const groupEndpointInputs = {
    * Turns on or off the alert that Highwater raises when this group stalls or stops. Nothing changes in the cluster.
    */
   'groups.watch': v.object({ groupId, isWatched: v.boolean() }),
+  /** Resets the group's count of missed records, and returns it. Nothing changes in the cluster. */
+  'groups.dismissMissed': v.object({ groupId }),
   /** Turns quick rejoin on or off for all groups of a local cluster, now and for later starts. */
   /**
    * Describes the problems that the clients of a local cluster have had. They are recorded from the first request on,
@@ -99,6 +101,7 @@ export type GroupEndpointOutputs = {
   'groups.signals': readonly ConsumerSignal[] | null;
   'groups.lagHistory': LagHistoryView;
   'groups.watch': null;
+  'groups.dismissMissed': { readonly count: number };
   /** Each gap is a sentence that names something whose problems are unknown, such as a frozen broker. */
   'clients.problems': {
     readonly problems: readonly string[];

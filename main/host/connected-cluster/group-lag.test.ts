@@ -154,6 +154,23 @@ test('records that were deleted before the group read them are reported, and the
   ]);
 });
 
+test('a group that has jumped over deleted records reports them across connections, until they are dismissed', async () => {
+  const { cluster, world, commit, connect } = await startCluster(1000);
+  await commit('billing', 100);
+  const topics = [{ name: 'orders', partitions: [{ partitionIndex: 0, offset: 600 }] }];
+  await cluster.sendWithRetry(1, deleteRecordsApi, { topics, timeoutMs: 5000 });
+  const first = await connect();
+  await world.runFor(35_000);
+  await commit('billing', 1000);
+  await world.runFor(35_000);
+  await first.external.stop();
+  const { handlers, group } = await connect();
+  await world.runFor(35_000);
+  expect(await group('billing')).toMatchObject({ missedRecords: { count: 500 }, trouble: { kind: 'missedRecords' } });
+  expect(await handlers['groups.dismissMissed']({ groupId: 'billing' })).toEqual({ count: 500 });
+  expect(await group('billing')).toMatchObject({ status: 'caught-up', missedRecords: undefined, trouble: undefined });
+});
+
 test('groups on a hidden topic are not reported as missing, empty, without offsets or caught up', async () => {
   const { cluster, world, commit, join, connect } = await startCluster(10);
   for (const groupId of ['classic', 'modern', 'empty']) await commit(groupId, 10);

@@ -36,7 +36,7 @@ export class ClientProblemRecorder {
     const partitions = this.#problems
       .listTopicsToInspect(topics, signals)
       .flatMap((topic) => view.partitionViews(topic));
-    const current = { ...view.samplingView(), topics, partitions };
+    const current = { ...view.samplingView(), topics, partitions, services: view.facts.services ?? [] };
     for (const { id, process } of current.brokers)
       if (process === 'killed' || process === 'crashed') this.#killed.add(id);
     view.producers.update(current.monotonicMs);

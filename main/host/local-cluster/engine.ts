@@ -151,6 +151,7 @@ export class Engine implements LocalOrExternalCluster {
       savedJobs: this.savedJobs,
       handlers: () => this.api().handlers,
       registry: () => this.#registry.handlers,
+      isCleaning: () => this.jobs.isRunning('clean'),
       onSample: (sample) => {
         this.#pushes.push('cluster.sample', sample);
         this.#publisher.keepTimeDuringOutage();

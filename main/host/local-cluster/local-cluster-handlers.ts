@@ -53,6 +53,7 @@ export type LocalClusterHandlersOptions = {
   onSample(sample: ClusterMetricsSample): void;
   onViewChange(): void;
   onGroupAlert(alert: GroupAlert): void;
+  readonly isCleaning: () => boolean;
   /**
    * Callbacks for the live feed of Kafka requests. `audience` returns whether client requests have subscribers, and
    * whether inter-broker requests do. `push` delivers updates to the subscribers.
@@ -129,6 +130,7 @@ export class LocalClusterHandlers {
       files: { disk: runtime.disk, pathOf: (name) => directory.file(name) },
       onViewChange: options.onViewChange,
       onAlert: options.onGroupAlert,
+      isCleaning: options.isCleaning,
       isOwnCommit: (group) => this.#groups.ownCommits.take(group),
       consumerSignals: () =>
         supervisor.view.facts.engine?.name === 'apache-kafka' ? null : [...supervisor.consumerSignals.values()].flat(),
@@ -191,6 +193,13 @@ export class LocalClusterHandlers {
         const partitions = result.rows.filter(({ error }) => error === null).length;
         if (partitions > 0)
           this.#options.supervisor.record({ kind: 'group.offsetsReset', groupId: input.groupId, partitions });
+        return result;
+      },
+      'groups.undoOffsetChange': async (input) => {
+        const result = await this.#groups.handlers()['groups.undoOffsetChange'](input);
+        const { partitions } = result;
+        if (partitions > 0)
+          this.#options.supervisor.record({ kind: 'group.offsetsRestored', groupId: input.groupId, partitions });
         return result;
       },
       'quorum.setVoter': async ({ nodeId, isVoter }) => {

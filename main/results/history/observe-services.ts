@@ -42,6 +42,7 @@ const troubleStates: Readonly<Record<GroupTrouble['kind'], readonly [ClientState
   unwrittenTopic: ['refused', 'its topic is empty'],
   noCoordinator: ['obstructed', 'no coordinator'],
   rebalancing: ['obstructed', 'rebalance'],
+  missedRecords: ['stuck', 'missed deleted records'],
   slow: ['slow', 'slower than its topic'],
 };
 
@@ -138,14 +139,18 @@ export function findExit(services: readonly Pick<ServiceView, 'exitedMs'>[], now
 }
 
 /**
- * A refusal of a write names only a client id, which several services can share. It then belongs to those that got its
+ * Without a known process, a refused write has only a client id, which several services can share. It then belongs to those that got its
  * error, and otherwise to the client id.
  */
-function observeRefusal({ clientId, subject, api, error, sentence }: StuckClient, facts: Facts): ClientHistory[] {
+function observeRefusal(
+  { clientId, service, subject, api, error, sentence }: StuckClient,
+  facts: Facts,
+): ClientHistory[] {
   const words = { text: 'Refused', predicate: 'is refused by the brokers', tip: sentence };
   const periods = [openPeriod('refused', facts.monotonicMs, words)];
   if (subject.kind === 'group') return [{ role: 'group', name: subject.name, periods }];
   if (subject.kind !== 'transactionalId' && api !== 'Produce') return [];
+  if (service !== undefined) return [{ role: 'producer', name: service, periods }];
   const refused = listServiceWrites(facts)
     .filter((each) => each.clientId === clientId && (subject.kind !== 'topic' || subject.name === each.topic))
     .filter(({ lastError }) => error !== null && lastError === error);

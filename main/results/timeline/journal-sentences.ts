@@ -94,6 +94,7 @@ const eventStyles: Readonly<Record<JournalKind, EventStyle>> = {
   'log.recordsDeleted': { family: 'data', label: 'Records deleted', tone: 'plain', weight: 1 },
   'cluster.cleaned': { family: 'data', label: 'Started clean', tone: 'plain', weight: 2 },
   'group.offsetsReset': { family: 'group', label: 'Offsets reset', tone: 'plain', weight: 2 },
+  'group.offsetsRestored': { family: 'group', label: 'Offsets restored', tone: 'plain', weight: 2 },
   'log.stray': { family: 'data', label: 'Stray logs kept', tone: 'warn', weight: 2 },
   'library.missing': { family: 'broker', label: 'Slower than usual', tone: 'warn', weight: 1 },
   'log.directoryFailed': { family: 'data', label: 'Log directory failed', tone: 'bad', weight: 2 },
@@ -264,6 +265,8 @@ function otherSentence(entry: JournalEntry, nameNodes: NodeNamer): string {
       return `Start clean deleted ${plural(entry.deletedRecords, 'record')} from ${plural(entry.emptiedTopics, 'topic')}.`;
     case 'group.offsetsReset':
       return `The offsets of group ${entry.groupId} were reset in ${plural(entry.partitions, 'partition')}.`;
+    case 'group.offsetsRestored':
+      return `An undo restored the offsets of group ${entry.groupId} in ${plural(entry.partitions, 'partition')}.`;
     case 'log.stray':
       return describeStrayLogs(entry);
     case 'library.missing':

@@ -228,7 +228,9 @@
     <span>coordinator broker {group.coordinator}</span>
   {/snippet}
   <GroupReaders {groupId} />
-  {#if group.diagnosis}<GroupDiagnosis diagnosis={group.diagnosis} awaitedMembers={group.awaitedMembers} />{/if}
+  {#if group.diagnosis && tab !== 'lag'}
+    <div class="diagnosis"><GroupDiagnosis diagnosis={group.diagnosis} awaitedMembers={group.awaitedMembers} /></div>
+  {/if}
   {#if group.lastIncident}<GroupIncident incident={group.lastIncident} />{/if}
   <GroupReset {groupId} version={offsetsVersion} />
   <TabPanel id={uid} current={tab}>
@@ -282,6 +284,12 @@
 </Dialog>
 
 <style>
+  .diagnosis {
+    flex: none;
+    padding: 8px 16px;
+    border-bottom: 1px solid var(--line);
+    background: var(--degraded-soft);
+  }
   .state {
     display: inline-flex;
     align-items: center;

@@ -5,7 +5,6 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { formatDuration } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
-  import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = { diagnosis: GroupDiagnosis; awaitedMembers?: GroupView['awaitedMembers'] };
   const { diagnosis, awaitedMembers = [] }: Props = $props();
@@ -16,7 +15,6 @@
 </script>
 
 <div role="status">
-  <StateGlyph shape="triangle" tone="degraded" size={12} />
   <p>
     {diagnosis.sentence}
     {#if diagnosis.cause === 'deadMember' && remainingMs > 0}
@@ -42,20 +40,13 @@
 
 <style>
   div {
-    flex: none;
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 10px;
-    padding: 10px 16px;
-    border-bottom: 1px solid var(--line);
-    background: var(--surface-1);
+    gap: 4px 10px;
   }
   p {
-    flex: 1;
     min-width: 0;
-    font-size: var(--size-heading);
-    line-height: 20px;
-    font-weight: 500;
     overflow-wrap: anywhere;
   }
   .caption {

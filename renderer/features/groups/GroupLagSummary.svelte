@@ -9,7 +9,9 @@
   import type { MetricTile } from '../../ui/Tiles.svelte';
   import { buildHeadline, describeExit, chooseGroupStyle } from './group-headline.ts';
   import type { GroupRates } from './lag-explanation.ts';
+  import GroupDiagnosis from './GroupDiagnosis.svelte';
   import LagExplanation from './LagExplanation.svelte';
+  import MissedRecords from './MissedRecords.svelte';
   import { findExitStyle, lagText } from './group-rows.ts';
   import {
     formatTimeUntilRecordDeletion,
@@ -69,6 +71,7 @@
       </span>
       {exit === null ? headline : describeExit(nameGroupServices(group.groupId, services))}
     </h2>
+    {#if group.diagnosis}<GroupDiagnosis diagnosis={group.diagnosis} awaitedMembers={group.awaitedMembers} />{/if}
     <LagExplanation {group} {rates} {times} />
   </div>
   <dl aria-label="Lag summary">
@@ -80,8 +83,9 @@
     {/each}
   </dl>
 </section>
-{#if warnings.length > 0}
+{#if warnings.length > 0 || group.missedRecords}
   <ul aria-label="Lag warnings">
+    {#if group.missedRecords}<li><MissedRecords groupId={group.groupId} missed={group.missedRecords} /></li>{/if}
     {#each warnings as warning, index (index)}
       <li><StateGlyph shape="triangle" tone="degraded" />{warning}</li>
     {/each}

@@ -25,7 +25,16 @@ test.each<[string, string, Partial<GroupView>]>([
     'skipped 5 offsets',
     { judgment: { coverage: 'complete', cause: 'all-read', skippedOffsets: 5 } },
   ],
-  ['A consumer was refused.', 'Lag', { diagnosis: { cause: 'refused', sentence: 'It could not join.' } }],
+  [
+    'A consumer was refused.',
+    'It could not join.',
+    { diagnosis: { cause: 'refused', sentence: 'It could not join.' } },
+  ],
+  [
+    'The group has missed records.',
+    'No record is waiting',
+    { trouble: { kind: 'missedRecords', count: 7, isObserved: true, sinceMs: 0 } },
+  ],
   [
     'One member is not committing on partition 0.',
     'its handler may be hung',

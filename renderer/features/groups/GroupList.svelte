@@ -2,7 +2,7 @@
 <script lang="ts">
   import { coverageOf, describeUnseenGroups } from '../../../main/contract/coverage.ts';
   import { groupsPerDeleteRequestMax } from '../../../main/contract/group-views.ts';
-  import { explainGroupStatus } from '../../../main/cluster/common/group-status-words.ts';
+  import { describeMissedRecords, explainGroupStatus } from '../../../main/cluster/common/group-status-words.ts';
   import {
     maxGroupsPerLagRequest,
     listGroupTopics,
@@ -131,6 +131,9 @@
   {const exit = $derived(findExitStyle(group, services))}
   {#if exit}
     <StateGlyph shape={exit.shape} tone={exit.tone} size={10} /><span data-tip={exit.meaning}>{exit.word}</span>
+  {:else if group.trouble?.kind === 'missedRecords' && group.missedRecords}
+    <StateGlyph shape="triangle" tone="degraded" size={10} />
+    <span class="truncate" data-tip={describeMissedRecords(group.missedRecords)}>Missed records</span>
   {:else if group.status}
     {const style = $derived(lagStatusStyles[group.status])}
     <StateGlyph shape={style.shape} tone={style.tone} size={10} /><span

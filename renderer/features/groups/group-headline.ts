@@ -55,6 +55,8 @@ const diagnosisHeadlines: Partial<Record<GroupDiagnosis['cause'], string>> = {
 
 /** A diagnosis replaces a reassuring or unknown status, so that the page never shows two contradicting states. */
 function findDiagnosisHeadline({ status, diagnosis, trouble }: GroupView): string | undefined {
+  if (trouble?.kind === 'missedRecords' && status !== 'stalled' && status !== 'stopped')
+    return `The group ${trouble.isObserved ? 'has' : 'may have'} missed records.`;
   if (status === 'caught-up' && trouble?.kind === 'lateCommit') return lateCommitSentences.headline;
   const isAlarming =
     status === 'stalled' || status === 'falling-behind' || status === 'stopped' || status === 'rewound';
@@ -144,7 +146,7 @@ export function explainLag(group: GroupView, hotKey: HotKey | null, rates?: Grou
 export function findWaitingRecords(group: GroupView, times?: GroupLagTimes): GroupPartitionView | null {
   const { subject, observation, cause } = group.judgment ?? {};
   const name = subject?.partitions[0];
-  if (cause === 'started-at-end' || group.diagnosis?.cause === 'assignment') return null;
+  if (cause === 'started-at-end' || cause === 'overtaken' || group.diagnosis?.cause === 'assignment') return null;
   if (name !== undefined && observation?.offset !== undefined)
     return { ...splitName(name), committedOffset: observation.offset, logEndOffset: null, lag: null, memberId: null };
   const lagging = findLaggingPartition(group);

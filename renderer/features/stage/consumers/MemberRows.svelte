@@ -19,7 +19,7 @@
     hrefOf: ((topic: string, partition: number) => string) | undefined;
   };
   const { topic, layout, cells, rowHeight, nameLengthMax, lagLabel, showsPauses, hrefOf }: Props = $props();
-  const names = $derived(layout.cards.map(({ member }) => member.name));
+  const names = $derived(layout.cards.map(({ member }) => member.shortName ?? member.name));
 </script>
 
 {#snippet figures(rows: readonly ConsumerRow[])}
@@ -46,15 +46,18 @@
 <div class="body" style:height="{layout.height}px" style:--height="{rowHeight}px">
   <ul aria-label="Members">
     {#each layout.cards as { member, top, height } (member.id)}
+      {const shortName = $derived(member.shortName ?? member.name)}
+      {const suffix = $derived(member.name.slice(shortName.length).trim())}
       <li
         class={['member', { absent: member.isAbsent }]}
         data-tone={member.status.tone}
         style:translate="0 {top}px"
         style:height="{height}px"
       >
-        <b class="truncate keep-end" data-tip={member.name}>
-          <bdi dir="ltr">{distinguishName(member.name, names, nameLengthMax)}</bdi>
-        </b>
+        <div class="name" data-tip={member.name}>
+          <b class="truncate keep-end"><bdi dir="ltr">{distinguishName(shortName, names, nameLengthMax)}</bdi></b>
+          {#if suffix !== ''}<span class="truncate keep-end"><bdi dir="ltr">{suffix}</bdi></span>{/if}
+        </div>
         <span class="truncate">{member.status.text}</span>
       </li>
     {/each}
@@ -148,8 +151,17 @@
   .absent {
     border-style: dashed;
   }
-  b {
+  .name {
+    display: flex;
     flex: none;
+    gap: 4px;
+  }
+  /* The suffix gets only the room that the service's name leaves. */
+  .name span {
+    flex: 1 1 0;
+    color: var(--text-2);
+  }
+  b {
     font-size: var(--size-body);
     font-weight: 600;
     color: var(--text-1);

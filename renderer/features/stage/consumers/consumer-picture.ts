@@ -24,6 +24,8 @@ export type ConsumerMember = {
   /** Null for the entry that holds the partitions without an owner. */
   readonly id: string | null;
   readonly name: string;
+  /** The start of `name`, without the suffix that distinguishes the instances of one service. */
+  readonly shortName?: string;
   readonly status: StageStatusLabel;
   readonly isAbsent: boolean;
   readonly rows: readonly ConsumerRow[];

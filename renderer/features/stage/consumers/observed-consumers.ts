@@ -69,13 +69,16 @@ export function drawObservedGroup(group: GroupView, topic: string, cluster: Clus
       const gone = partitions.find(({ lastOwner }) => lastOwner?.memberId === id)?.lastOwner;
       const disconnectedMs = consumers.get(id)?.disconnectedMs ?? gone?.disconnectedMs;
       const name = names.get(id) ?? id;
-      const exitedMs = findLatestExitMs(consumers.get(id), cluster);
+      const consumer = consumers.get(id);
+      const shortName = (consumer && nameWriter(consumer)) || name;
+      const exitedMs = findLatestExitMs(consumer, cluster);
       const goneMs = exitedMs ?? disconnectedMs;
-      if (goneMs === undefined) return { name, isAbsent: false, status: describeMember(group, id, owned) };
+      if (goneMs === undefined) return { name, shortName, isAbsent: false, status: describeMember(group, id, owned) };
       const seconds = Math.max(1, Math.round((cluster.facts.monotonicMs - goneMs) / 1000));
       const verb = exitedMs === undefined ? 'disconnected' : 'exited';
       return {
         name,
+        shortName,
         isAbsent: true,
         status: { text: `${verb} ${formatPeriod(seconds * 1000)} ago`, tone: 'lost' },
       };
