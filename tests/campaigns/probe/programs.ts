@@ -17,7 +17,7 @@ const java = ['java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1']
 
 /** For each program, a function that builds it if necessary and returns the command that starts it. */
 const builders = {
-  kafkajs: () => Promise.resolve([process.execPath, source('../../processes/probed-service.mjs'), bootstrap]),
+  kafkajs: () => Promise.resolve([process.execPath, source('../../../processes/probed-service.mjs'), bootstrap]),
   node: () => Promise.resolve([process.execPath, source('node-service.mjs'), bootstrap]),
   shell: () => Promise.resolve(['sh', '-c']),
   python: async (options) => [await buildPython(options), '-u', source('service.py')],
