@@ -475,6 +475,11 @@ export const commands = {
     summary: 'test your program',
     forms: [
       [
+        '--service NAME',
+        "Probes a service of the running cluster's project file. Its command and check come from the file, and its " +
+          'topics and a sample record from the cluster. Other options replace these. The result also appears in the app.',
+      ],
+      [
         '--in TOPIC --out TOPIC -- COMMAND…',
         'Runs your program on a new cluster, disturbs it at each of its requests (kills it after a commit, drops a ' +
           'response, …) and counts lost and repeated records. Exit code 1 if it breaks the expected guarantee, and 3 if undecided. ' +
@@ -482,6 +487,12 @@ export const commands = {
       ],
     ],
     options: {
+      service: valueOption('NAME', 'the declared service to probe, in place of a command'),
+      cluster: valueOption(
+        'NAME',
+        "the cluster of that service (default: $HIGHWATER_CLUSTER, or this folder's project)",
+      ),
+      data: valueOption('DIR', 'the data directory of that cluster'),
       in: repeatableOption('TOPIC', 'a topic that the program reads'),
       out: repeatableOption('TOPIC', 'a topic that the program writes'),
       expect: valueOption('GUARANTEE', 'at-least-once (the default), exactly-once or at-most-once'),

@@ -19,7 +19,7 @@ const engineSubjects = {
   producers: ['core', 'runtime', 'wire', 'serde', 'contract', 'cluster', 'results', 'drills'],
   'service-drill': ['core', 'runtime', 'wire', 'contract', 'cluster', 'results', 'drills', 'producers'],
   learn: ['core', 'runtime', 'wire', 'contract', 'cluster', 'results', 'drills'],
-  probe: ['core', 'runtime', 'wire', 'contract', 'cluster', 'results', 'drills', 'producers'],
+  probe: ['core', 'runtime', 'wire', 'serde', 'contract', 'cluster', 'results', 'drills', 'producers'],
   project: ['core', 'runtime', 'wire', 'broker', 'serde', 'contract', 'cluster', 'records', 'drills', 'producers'],
   check: ['core', 'runtime', 'wire', 'broker', 'contract', 'cluster', 'results', 'drills', 'producers', 'project'],
   host: [

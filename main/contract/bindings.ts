@@ -104,6 +104,7 @@ export const bindings = {
   'labs.changeKeys': [],
   'labs.endKeys': [],
   'probe.start': [],
+  'probe.delete': [],
   'probe.stop': [],
   'producers.measure': [],
   'failure.repeat': [],

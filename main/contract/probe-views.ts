@@ -183,6 +183,8 @@ export type ProbeFinding = {
 export type ProbeOutcome = 'passed' | 'broken' | 'undecided';
 
 export type ProbeReport = {
+  /** The name of the declared service that was probed. Absent for any other program. */
+  readonly service?: string;
   readonly command: readonly string[];
   readonly from: string;
   readonly to: string | null;
@@ -234,6 +236,7 @@ export type ProbeReport = {
  */
 export type ProbeView = {
   readonly probeId: string;
+  readonly service?: string;
   readonly command: readonly string[];
   readonly from: string;
   readonly to: string | null;
@@ -251,11 +254,13 @@ export type ProbeView = {
 
 export type ProbeSummary = Pick<
   ProbeReport,
-  'command' | 'from' | 'to' | 'promise' | 'passed' | 'startedWallMs' | 'elapsedMs'
+  'service' | 'command' | 'from' | 'to' | 'promise' | 'passed' | 'startedWallMs' | 'elapsedMs'
 > & {
   readonly probeId: string;
   readonly outcome: ProbeOutcome;
   readonly hasWarnings?: boolean;
+  /** The verdict in a few words. */
+  readonly title: string;
   /** The report's `failure` if it has one, otherwise a short summary of its verdict. */
   readonly summary: string;
 };
@@ -272,6 +277,8 @@ export type ProbeProgress = {
 
 /** Exceeds the usual limits of a wait for a write, such as `flush(5)` and `flush(10)`. */
 export const writeHoldMsMin = 12_000;
+
+export const probeRecordLengthMax = 65_536;
 
 /** A probe with this time limit ends after the decisive moments once the guarantee is broken. */
 export const defaultProbeMs = 300_000;

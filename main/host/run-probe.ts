@@ -10,24 +10,15 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ProgramPlan } from '../drills/program-under-test/program-plan.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { Engine } from './local-cluster/engine.ts';
-import { readProgramSetupFiles } from '../project/program-setup.ts';
-
-const partitionsDefault = 2;
+import { countProbePartitions, readProgramSetupFiles } from '../project/program-setup.ts';
 
 /**
  * Returns the partition count for the input and output topics of the program under test: `given` if set, and otherwise
- * the default. If highwater.yaml declares fewer partitions for one of these topics, the default is lowered to match,
- * because partitions cannot be removed later.
- *
- * Throws ClusterError or ProjectFileError if highwater.yaml or a schema file is invalid.
+ * the default. Throws ClusterError or ProjectFileError if highwater.yaml or a schema file is invalid.
  */
 export function choosePartitionCount(plan: ProgramPlan, given: number | undefined): number {
   const { project } = readProgramSetupFiles(nodeRuntime().disk, plan);
-  const probedTopics = project?.topics.filter(({ name }) => [...plan.inputs, ...plan.outputs].includes(name)) ?? [];
-  const counts = probedTopics.flatMap(
-    ({ partitions, replicaAssignment }) => partitions ?? replicaAssignment?.length ?? [],
-  );
-  return given ?? Math.min(partitionsDefault, ...counts);
+  return given ?? countProbePartitions(project, [...plan.inputs, ...plan.outputs]);
 }
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {

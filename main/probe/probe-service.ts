@@ -5,18 +5,17 @@ import { ClusterError } from '../cluster/cluster-error.ts';
 import { onAbort, type JobRunner } from '../cluster/operations/job-runner.ts';
 import type { InputOf } from '../contract/contract.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
-import { defaultProbeMs, type ProbeReport, type ProbeView } from '../contract/probe-views.ts';
+import { defaultProbeMs, type ProbeView } from '../contract/probe-views.ts';
 import type { Runtime, Timer } from '../runtime/runtime.ts';
 import { errorMessage } from '../core/error-message.ts';
 import type { TemporaryClusterFactory } from '../drills/user-cluster/fresh-cluster.ts';
-import { generateDrillForFirstBug, generateDrillForFault } from './generate-drill.ts';
+import { createProbeArchiveHandlers } from './probe-archive.ts';
 import { ProbeStore } from './probe-store.ts';
 import { buildProbeTrialId } from '../drills/saved-runs/run-file.ts';
 import { FaultTestRecorder } from './fault-test-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
 import { createProbeTopics, buildProbeClusterRequirements } from './probe-topics.ts';
 import { createProgramPlan, findPlanProblems, type ProgramPlan } from '../drills/program-under-test/program-plan.ts';
-import { renderProbeReportHtml } from './report-html.ts';
 
 export type ProbeServiceOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk'>;
@@ -27,7 +26,7 @@ export type ProbeServiceOptions = {
   push(view: ProbeView): void;
 };
 
-type ProbeEndpoint = Extract<keyof EndpointHandlers, `probe.${string}`>;
+type ProbeEndpoint = Exclude<Extract<keyof EndpointHandlers, `probe.${string}`>, 'probe.planService'>;
 type Start = InputOf<'probe.start'>;
 
 /** The number of recent output lines that the view keeps. */
@@ -58,11 +57,10 @@ export class ProbeService {
 
   handlers(): Pick<EndpointHandlers, ProbeEndpoint> {
     return {
+      ...createProbeArchiveHandlers(this.#store),
       'probe.start': (input) => this.#start(input),
       'probe.stop': () => this.#options.jobs.stop('probe'),
       'probe.list': () => ({ current: this.#view?.isOver === false ? this.#view : null, probes: this.#store.list() }),
-      'probe.get': ({ probeId }) => this.#store.read(probeId).report,
-      'probe.report': ({ probeId, form, index }) => this.#report(probeId, form, index ?? null),
     };
   }
 
@@ -74,6 +72,7 @@ export class ProbeService {
     const { command, from, to } = plan;
     this.#view = {
       probeId,
+      ...(input.service !== undefined && { service: input.service }),
       command,
       from,
       to,
@@ -85,6 +84,7 @@ export class ProbeService {
       isOver: false,
       failure: null,
     };
+    this.#push();
     const done = this.#options.jobs.run('probe', (signal) => this.#probe(probeId, plan, input, signal));
     done.then(
       () => this.#updateView({ isOver: true }),
@@ -110,7 +110,7 @@ export class ProbeService {
   async #probe(
     probeId: string,
     plan: ProgramPlan,
-    { partitions, promise, forMs }: Start,
+    { service, partitions, promise, forMs, only }: Start,
     signal: AbortSignal,
   ): Promise<void> {
     const { world, close } = await this.#options.openCluster(buildProbeClusterRequirements(plan));
@@ -132,7 +132,7 @@ export class ProbeService {
         promise,
         forMs,
         endsOnceBroken: forMs === defaultProbeMs,
-        only: null,
+        only: only ?? null,
         observer: recorder,
         onProgress: (progress) => this.#updateView({ progress }),
         onResult: (result) => this.#updateView({ moments: [...(this.#view?.moments ?? []), result] }),
@@ -142,7 +142,8 @@ export class ProbeService {
         },
       });
       onAbort(signal, () => run.abort());
-      this.#store.save(probeId, { report: await run.run(), plan, partitions });
+      const report = { ...(service !== undefined && { service }), ...(await run.run()) };
+      this.#store.save(probeId, { report, plan, partitions });
     } finally {
       await close();
     }
@@ -165,29 +166,4 @@ export class ProbeService {
     this.#nextPush = null;
     if (this.#view !== null) this.#options.push(this.#view);
   }
-
-  #report(
-    probeId: string,
-    form: 'html' | 'json' | 'drill',
-    index: number | null,
-  ): { readonly fileName: string; readonly text: string } {
-    const { report, plan, partitions } = this.#store.read(probeId);
-    switch (form) {
-      case 'html':
-        return { fileName: `probe-${probeId}.html`, text: renderProbeReportHtml(report) };
-      case 'json':
-        return { fileName: `probe-${probeId}.json`, text: `${JSON.stringify(report, null, 1)}\n` };
-      case 'drill':
-        return { fileName: 'found.yaml', text: drillOf(report, plan, partitions, index) };
-    }
-  }
-}
-
-function drillOf(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number | null): string {
-  const text =
-    index === null
-      ? generateDrillForFirstBug(report, plan, partitions)
-      : generateDrillForFault(report, plan, partitions, index);
-  if (text === null) throw new ClusterError('NOTHING_FOUND', 'this probe found nothing that breaks the program');
-  return text;
 }

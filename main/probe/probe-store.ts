@@ -8,7 +8,7 @@ import type { ProbeReport, ProbeSummary } from '../contract/probe-views.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import { drillRunFormat } from '../drills/saved-runs/run-file.ts';
 import { RunStore } from '../drills/saved-runs/run-store.ts';
-import { formatProbeVerdict } from '../results/words/probe-words.ts';
+import { formatProbeReportTitle, formatProbeVerdict } from '../results/words/probe-words.ts';
 import { upgradeProbe, type SavedProbeResult } from './upgrade-probe.ts';
 
 const format = 'highwater-probe/1';
@@ -37,9 +37,18 @@ export class ProbeStore extends RunStore<SavedProbeResult, ProbeSummary> {
   override save(probeId: string, probe: SavedProbeResult): void {
     super.save(probeId, probe);
     const kept = new Set([probeId, ...this.listIds()]);
+    this.#removeRecordings((owner) => !kept.has(owner));
+  }
+
+  override delete(probeId: string): void {
+    super.delete(probeId);
+    this.#removeRecordings((owner) => owner === probeId);
+  }
+
+  #removeRecordings(isRemoved: (probeId: string) => boolean): void {
     for (const runId of this.recordings.listIds()) {
       const owner = /^probe\.([a-z0-9]+)\.\d+$/.exec(runId)?.[1];
-      if (owner !== undefined && !kept.has(owner)) this.recordings.remove(runId);
+      if (owner !== undefined && isRemoved(owner)) this.recordings.remove(runId);
     }
   }
 }
@@ -57,6 +66,8 @@ function summaryOf(probeId: string, report: ProbeReport): ProbeSummary {
   const summary = failure ?? formatProbeVerdict(report);
   return {
     probeId,
+    ...(report.service !== undefined && { service: report.service }),
+    title: formatProbeReportTitle(report),
     command,
     from,
     to,

@@ -31,6 +31,18 @@ export function readProgramSetupFiles(disk: Disk, { file, schema, message, direc
   };
 }
 
+const partitionsDefault = 2;
+
+/**
+ * Returns the default partition count for the input and output topics of a program. If the project declares fewer
+ * partitions for one of them, the default is lowered to match, because partitions cannot be removed later.
+ */
+export function countProbePartitions(project: Project | null, topics: readonly string[]): number {
+  const probed = project?.topics.filter(({ name }) => topics.includes(name)) ?? [];
+  const counts = probed.flatMap(({ partitions, replicaAssignment }) => partitions ?? replicaAssignment?.length ?? []);
+  return Math.min(partitionsDefault, ...counts);
+}
+
 /**
  * Sets up the schema registry, topics and schemas that the program under test needs, and resolves with the schemas of
  * each input topic. Throws ClusterError or ProjectFileError.

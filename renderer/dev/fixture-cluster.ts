@@ -87,6 +87,7 @@ export class FixtureCluster {
     }
     if (endpoint === 'failure.list') return this.#failures.list();
     if (endpoint === 'serviceDrill.list') return [];
+    if (endpoint === 'probe.list') return { current: null, probes: [] };
     if (endpoint === 'failure.get') return this.#failures.read(String(input['runId']));
     if (endpoint === 'userDrills.list') return { drills: [], problems: [], directory: null };
     if (endpoint === 'drill.runs') return { current: null, runs: [] };

@@ -2,7 +2,13 @@
 // pushes the current probe's progress, and the saved list is reloaded on connect and when a probe ends.
 
 import type { ProbeSummary, ProbeView } from '../../main/contract/probe-views.ts';
+import type { RunTone } from '../../main/contract/run-bar.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
+
+export function chooseProbeTone({ outcome, hasWarnings }: ProbeSummary): RunTone {
+  if (outcome === 'passed') return hasWarnings === true ? 'degraded' : 'ok';
+  return outcome === 'broken' ? 'lost' : 'muted';
+}
 
 export class ProbeProgressTracker {
   current = $state.raw<ProbeView | null>(null);
@@ -25,10 +31,10 @@ export class ProbeProgressTracker {
   follow(): () => void {
     const endPushes = this.#link.bridge.subscribe('probe.progress', (view) => {
       this.current = view;
-      if (view.isOver) void this.#load();
+      if (view.isOver) void this.reload();
     });
     const endConnection = this.#link.watch(({ phase }) => {
-      if (phase === 'connected') void this.#load();
+      if (phase === 'connected') void this.reload();
     });
     return () => {
       endPushes();
@@ -36,7 +42,7 @@ export class ProbeProgressTracker {
     };
   }
 
-  async #load(): Promise<void> {
+  async reload(): Promise<void> {
     try {
       const { current, probes } = await this.#link.bridge.request('probe.list', {});
       this.kept = probes;

@@ -27,6 +27,7 @@ function renderDrills(
         'drill.runs': () => ({ current: null, runs: [] }),
         'userDrills.list': () => ({ drills: [], problems: [], directory: null }),
         'serviceDrill.list': () => drills,
+        'probe.list': () => ({ current: null, probes: [] }),
         'serviceDrill.get': ({ drillId }) => ({
           drill: drills.find((each) => each.drillId === drillId) ?? refuse('UNKNOWN_RUN', 'there is no such drill'),
           previous: null,

@@ -227,3 +227,35 @@ test.each([
   renderOnPage(ServicesScreen, {}, { prepare: ({ serviceDrill }) => void (serviceDrill.drillId = drillId) });
   expect(screen.queryAllByRole('button', { name: 'Drill my services…' })).toHaveLength(count);
 });
+
+test('Probe… shows the sample and starts the planned probe, and the service shows its last verdict', async () => {
+  const topics = { from: ['orders'], to: ['invoices'] };
+  const limits = { promise: 'at-least-once', partitions: 2, forMs: 300_000 } as const;
+  const request = {
+    service: 'payments',
+    command: ['payments'],
+    key: '{id}',
+    record: '{"sum":5}',
+    ...topics,
+    ...limits,
+  };
+  const { user, page, engine } = renderDeclared(
+    running,
+    { hasConnected: true },
+    {
+      'probe.planService': () => ({ request, obstacle: null }),
+      'probe.start': () => ({ probeId: 'b' }),
+    },
+  );
+  const times = { startedWallMs: 0, elapsedMs: 1 };
+  const verdict = { outcome: 'broken', passed: false, title: 'It breaks at-least-once', summary: '' } as const;
+  page.probes.kept = [{ ...request, ...times, ...verdict, probeId: 'a', from: 'orders', to: 'invoices' }];
+  await screen.findByRole('region', { name: 'Map of services' });
+  await user.click(await findCard(/^payments/));
+  await screen.findByText('It breaks at-least-once');
+  await user.click(screen.getByRole('button', { name: 'Probe…' }));
+  await screen.findByText('{"sum":5}');
+  await user.click(screen.getByRole('button', { name: 'Probe it' }));
+  await waitFor(() => expect(location.hash).toBe('#/drills/probe'));
+  expect(engine.inputsOf('probe.start')).toEqual([request]);
+});

@@ -2,7 +2,7 @@
 // are in flight. Exits with 0 if the program kept the expected delivery guarantee, 1 if it broke the guarantee, 2 for a
 // usage error, and 3 if the result is inconclusive.
 
-import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
+import { deliveryGuarantees, type DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
 import { recordIdKinds } from '../../../main/contract/program-settings.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { choosePartitionCount, runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
@@ -24,7 +24,8 @@ import { commands, type ArgumentsOf } from '../command-table.ts';
 import { brokerScript, engineOption, printEngineProgress, integerOption, pairsOption } from '../options.ts';
 import { parseArguments, splitOffCommand } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
-import { UsageError } from '../usage.ts';
+import { probeService, type ProbeResult } from '../probe-service.ts';
+import { isClusterError, UsageError } from '../usage.ts';
 import { confirmReview, reviewCluster } from '../review-risks.ts';
 
 const exitCodes = { passed: 0, broken: 1, undecided: 3 } as const;
@@ -34,11 +35,57 @@ const optionNames: Readonly<Record<string, string>> = { from: 'in', to: 'out', h
 export async function run(args: string[]): Promise<number> {
   const { own, command } = splitOffCommand(args, commands.probe);
   const parsed = parseArguments(own, commands.probe);
+  const { service, json, only, save, report: html, strict } = parsed.values;
+  const printer = json ? null : new ProbePrinter(console.log, { foldsRows: only === undefined });
+  const result = await (service === undefined
+    ? probeCommand(parsed, command, printer)
+    : probeDeclared(service, parsed, command, printer));
+  if (result === null) return exitCodes.undecided;
+  const { report, drill } = result;
+  // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
+  if (printer === null) console.log(JSON.stringify(report, null, 1));
+  else printer.printReport(report);
+  if (save !== undefined && drill !== null) writeFile(save, drill);
+  if (html !== undefined) writeFile(html, renderProbeReportHtml(report));
+  const failsStrictly = strict === true && report.warnings.length > 0;
+  return exitCodes[failsStrictly ? 'broken' : report.outcome];
+}
+
+/** Returns null after an error, whose usual exit code would mean that the service has broken its guarantee. */
+async function probeDeclared(
+  name: string,
+  parsed: ArgumentsOf<'probe'>,
+  command: readonly string[],
+  printer: ProbePrinter | null,
+): Promise<ProbeResult | null> {
+  if (command.length > 0)
+    throw new UsageError('--service takes the command from the project file, so omit the one after "--"');
+  const overrides = {
+    ...readSettings(parsed),
+    promise: promiseOf(parsed),
+    partitions: integerOption(parsed, 'partitions'),
+    forMs: durationMs(parsed.values.for ?? defaultDuration),
+    only: parsed.values.only,
+  };
+  try {
+    return await probeService(name, parsed, overrides, printer);
+  } catch (error) {
+    if (!isClusterError(error)) throw error;
+    console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);
+    return null;
+  }
+}
+
+async function probeCommand(
+  parsed: ArgumentsOf<'probe'>,
+  command: readonly string[],
+  printer: ProbePrinter | null,
+): Promise<ProbeResult> {
+  if (parsed.values.cluster !== undefined || parsed.values.data !== undefined)
+    throw new UsageError('--cluster and --data need --service, because a command is probed on a new cluster');
   const plan = planOf(parsed, command);
-  const promise = deliveryGuarantees.find((each) => each === (parsed.values.expect ?? 'at-least-once'));
-  if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
+  const promise = promiseOf(parsed);
   const partitions = choosePartitionCount(plan, integerOption(parsed, 'partitions'));
-  const isJson = parsed.values.json === true;
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
   const engine = engineOption(parsed);
   const project = plan.file === null ? null : readProject(nodeRuntime().disk, plan.file);
@@ -46,7 +93,6 @@ export async function run(args: string[]): Promise<number> {
   await confirmReview(() => reviewCluster(null, project, engine), confirm, true);
   const controllers = integerOption(parsed, 'controllers');
   const end = listenForShutdownSignals();
-  const printer = isJson ? null : new ProbePrinter(console.log, { foldsRows: parsed.values.only === undefined });
   let printedEstimate: string | undefined;
   const report = await runProbeOnFreshCluster({
     plan,
@@ -71,27 +117,25 @@ export async function run(args: string[]): Promise<number> {
     ...(parsed.values.output === true ? { onOutput: (instance, line) => console.error(`${instance}: ${line}`) } : {}),
   });
   end.release();
-  const found = generateDrillForFirstBug(report, plan, partitions);
-  // Print the report before writing files, so that an unwritable path cannot lose minutes of work.
-  if (printer === null) console.log(JSON.stringify(report, null, 1));
-  else printer.printReport(report);
-  const [save, html] = [parsed.values.save, parsed.values.report];
-  if (save !== undefined && found !== null) writeFile(save, found);
-  if (html !== undefined) writeFile(html, renderProbeReportHtml(report));
-  const failsStrictly = parsed.values.strict === true && report.warnings.length > 0;
-  return exitCodes[failsStrictly ? 'broken' : report.outcome];
+  return { report, drill: generateDrillForFirstBug(report, plan, partitions) };
 }
 
-function planOf(parsed: ArgumentsOf<'probe'>, command: readonly string[]): ProgramPlan {
-  const topics = (name: 'in' | 'out') => (parsed.values[name] ?? []).flatMap((list) => list.split(','));
-  const shellOption = (name: 'check' | 'verify' | 'reset' | 'send'): readonly string[] | undefined => {
+function promiseOf(parsed: ArgumentsOf<'probe'>): DeliveryGuarantee {
+  const promise = deliveryGuarantees.find((each) => each === (parsed.values.expect ?? 'at-least-once'));
+  if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
+  return promise;
+}
+
+/** A setting that the command line does not give is undefined. */
+function readSettings(parsed: ArgumentsOf<'probe'>) {
+  const topics = (name: 'in' | 'out') => parsed.values[name]?.flatMap((list) => list.split(','));
+  const shellOption = (name: 'check' | 'verify' | 'reset' | 'send'): string[] | undefined => {
     const line = parsed.values[name];
-    return line === undefined ? undefined : shellCommand(line);
+    return line === undefined ? undefined : [...shellCommand(line)];
   };
-  const ids = recordIdKinds.find((each) => each === (parsed.values.ids ?? 'text'));
-  if (ids === undefined) throw new UsageError(`--ids must be one of ${recordIdKinds.join(', ')}`);
-  const plan = createProgramPlan('program', {
-    command,
+  const ids = recordIdKinds.find((each) => each === parsed.values.ids);
+  if (ids !== parsed.values.ids) throw new UsageError(`--ids must be one of ${recordIdKinds.join(', ')}`);
+  return {
     env: pairsOption('env', parsed.values.env),
     from: topics('in'),
     to: topics('out'),
@@ -110,7 +154,11 @@ function planOf(parsed: ArgumentsOf<'probe'>, command: readonly string[]): Progr
     port: portOption(parsed, 'port'),
     registryPort: portOption(parsed, 'registry-port'),
     ready: parsed.values.ready,
-  });
+  };
+}
+
+function planOf(parsed: ArgumentsOf<'probe'>, command: readonly string[]): ProgramPlan {
+  const plan = createProgramPlan('program', { command, ...readSettings(parsed) });
   const [problem] = findPlanProblems(plan, (setting) => `--${optionNames[setting] ?? setting}`);
   if (problem !== undefined) throw new UsageError(problem.message);
   if (command.length === 0) throw new UsageError('probe needs the command of the program after "--"');

@@ -2,7 +2,13 @@
 // time, on a dedicated cluster.
 
 import * as v from 'valibot';
-import { deliveryGuarantees, type ProbeReport, type ProbeSummary, type ProbeView } from '../probe-views.ts';
+import {
+  deliveryGuarantees,
+  probeRecordLengthMax,
+  type ProbeReport,
+  type ProbeSummary,
+  type ProbeView,
+} from '../probe-views.ts';
 import { portSchema, recordIdKinds } from '../program-settings.ts';
 
 const nonEmptyText = v.pipe(v.string(), v.minLength(1), v.maxLength(4096));
@@ -16,7 +22,11 @@ const probeId = v.pipe(v.string(), v.regex(/^[a-z0-9]+$/));
 const emptyInput = v.object({});
 
 export const probeEndpointInputs = {
+  /** Fills in the probe of a declared service, whose commands the user must have accepted. It starts nothing. */
+  'probe.planService': v.object({ name: nonEmptyText }),
   'probe.start': v.object({
+    /** The declared service that the command belongs to, under which the result is listed. */
+    service: v.optional(nonEmptyText),
     /** The program and its arguments. `{bootstrap}` is replaced with the cluster's address. */
     command: v.pipe(v.array(v.pipe(v.string(), v.maxLength(4096))), v.minLength(1), v.maxLength(256)),
     /** The working directory. Defaults to the directory in which Highwater was started. */
@@ -37,7 +47,9 @@ export const probeEndpointInputs = {
     file: v.optional(nonEmptyText),
     port: v.optional(portSchema),
     registryPort: v.optional(portSchema),
-    record: v.optional(nonEmptyText),
+    record: v.optional(v.pipe(v.string(), v.maxLength(probeRecordLengthMax))),
+    /** Selects the moments whose names contain this text. */
+    only: v.optional(nonEmptyText),
     ready: v.optional(nonEmptyText),
     promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
@@ -51,6 +63,8 @@ export const probeEndpointInputs = {
   'probe.stop': emptyInput,
   'probe.list': emptyInput,
   'probe.get': v.object({ probeId }),
+  /** Deletes a saved probe with its replays. */
+  'probe.delete': v.object({ probeId }),
   /**
    * Exports the report of a fault-injection test of the user's program. The `drill` format is a scenario file that
    * reproduces one injected fault. `index` selects that fault, and defaults to the most reproducible example of the
@@ -63,7 +77,15 @@ export const probeEndpointInputs = {
   }),
 } as const;
 
+export type ServiceProbePlan = {
+  readonly request: v.InferOutput<(typeof probeEndpointInputs)['probe.start']> & Record<'from' | 'to', string[]>;
+  /** The reason why the request is incomplete, with the option of `highwater probe` that would complete it. */
+  readonly obstacle: { readonly text: string; readonly option: 'in' | 'out' | 'send' | 'record' | 'schema' } | null;
+};
+
 export type ProbeEndpointOutputs = {
+  'probe.planService': ServiceProbePlan;
+  'probe.delete': null;
   'probe.start': { readonly probeId: string };
   'probe.stop': null;
   'probe.list': { readonly current: ProbeView | null; readonly probes: readonly ProbeSummary[] };

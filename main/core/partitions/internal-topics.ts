@@ -43,3 +43,6 @@ export function warnAboutInternalPartitions(topic: string): string | null {
     topic === offsetsTopic ? 'most groups lose their committed offsets' : 'they no longer find most of that state';
   return `Kafka locates its state in ${topic} by the number of partitions. When the brokers next restart, ${effect}.`;
 }
+
+/** Whether Kafka Streams keeps the topic for its own state or for its repartitioning. */
+export const isStreamsTopic = (topic: string): boolean => /-(changelog|repartition)$/.test(topic);

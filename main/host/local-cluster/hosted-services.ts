@@ -6,9 +6,11 @@ import type { ClusterDirectory } from '../../cluster/supervisor/cluster-director
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { isServiceActive, type DeclaredService } from '../../contract/declared-services.ts';
+import type { ServiceProbePlan } from '../../contract/endpoints/probes.ts';
 import type { ServiceEndpointOutputs, ServiceStartOutcome } from '../../contract/endpoints/services.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { PushDispatcher } from '../../contract/pushes.ts';
+import { assert } from '../../core/assert.ts';
 import type { LinkedProject } from '../../project/linked-project.ts';
 import type { Project, ProjectService } from '../../project/project.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
@@ -23,6 +25,7 @@ type HostedServicesOptions = {
   readonly directory: ClusterDirectory;
   readonly pushes: PushDispatcher;
   readonly launch: Pick<EngineOptions, 'brokerScript' | 'project' | 'onServiceLine'>;
+  readonly handlers: () => EndpointHandlers;
   readonly readLinked: () => Promise<LinkedProject>;
 };
 
@@ -92,7 +95,9 @@ export class HostedServices {
   }
 
   /** The result replaces the handlers that plan and start a drill, because a drill starts the services that it needs. */
-  handlers(drill: DrillHandlers): DrillHandlers & Pick<EndpointHandlers, keyof ServiceEndpointOutputs> {
+  handlers(
+    drill: DrillHandlers,
+  ): DrillHandlers & Pick<EndpointHandlers, keyof ServiceEndpointOutputs | 'probe.planService'> {
     return {
       'serviceDrill.plan': async (input) => {
         const [manager, plan] = [this.#manager, await drill['serviceDrill.plan'](input)];
@@ -105,6 +110,7 @@ export class HostedServices {
         const { runDrillWithServices } = await import('../services/drill-with-services.ts');
         return runDrillWithServices(manager, this.#options.pushes, input, drill);
       },
+      'probe.planService': ({ name }) => this.#planProbe(name),
       'services.list': () => ({ services: this.list() }),
       'services.start': (input) => this.#start('start', input),
       'services.restart': (input) => this.#start('restart', input),
@@ -128,6 +134,35 @@ export class HostedServices {
     if (linked.kind === 'invalid') throw linked.error;
     const { manager } = await this.#load();
     return manager.start(how, linked.kind === 'valid' ? linked.project.services : [], input);
+  }
+
+  /** The probe runs the file's present commands, so it needs the same consent as a start. */
+  async #planProbe(name: string): Promise<ServiceProbePlan> {
+    const { readLinked, supervisor, handlers } = this.#options;
+    const linked = await readLinked();
+    if (linked.kind === 'invalid') throw linked.error;
+    const [{ consent }, { selectByName }, { planServiceProbe }] = await Promise.all([
+      this.#load(),
+      import('../services/service-manager.ts'),
+      import('../services/plan-service-probe.ts'),
+    ]);
+    const project = linked.kind === 'valid' ? linked.project : null;
+    const [service] = selectByName(project?.services ?? [], [name]);
+    assert(project !== null && service !== undefined, 'a known service has a project');
+    if (consent.ask([service]) !== null)
+      throw new ClusterError(
+        'RISKS_NOT_ACCEPTED',
+        `you have not accepted the commands of ${name}`,
+        'start or restart the service once, which asks you',
+      );
+    const { declaredServices, topics } = supervisor.view.view();
+    const seen = declaredServices?.find((each) => each.name === name) ?? { readTopics: [], writtenTopics: [] };
+    return planServiceProbe(handlers(), {
+      project,
+      service,
+      seen,
+      existingTopics: new Set(topics.map(({ topic }) => topic)),
+    });
   }
 
   #load(): Promise<Loaded> {

@@ -225,7 +225,10 @@ export class ServiceManager {
 }
 
 /** Throws ClusterError for an unknown name. Without names, it returns all services. */
-function selectByName(services: readonly ProjectService[], names?: readonly string[]): readonly ProjectService[] {
+export function selectByName(
+  services: readonly ProjectService[],
+  names?: readonly string[],
+): readonly ProjectService[] {
   const unknown = names?.find((name) => !services.some((each) => each.name === name));
   if (unknown === undefined) return services.filter(({ name }) => names?.includes(name) ?? true);
   const advice =

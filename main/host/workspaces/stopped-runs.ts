@@ -6,6 +6,8 @@ import { setBounded } from '../../core/collections/set-bounded.ts';
 import { DrillArchive } from '../../drills/drill-archive.ts';
 import { DrillLibrary } from '../../drills/drill-library.ts';
 import { nextDrillAfter } from '../../learn/common/course/course.ts';
+import { createProbeArchiveHandlers, type ProbeArchiveHandlers } from '../../probe/probe-archive.ts';
+import { ProbeStore } from '../../probe/probe-store.ts';
 import { PresetCatalog } from '../../producers/preset-catalog.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { CountedRecordReader } from '../failure-runs/counted-record-reader.ts';
@@ -14,12 +16,13 @@ import { FailureRuns, openFailureRunStore } from '../failure-runs/failure-runs.t
 import { ResultStore } from '../failure-runs/result-store.ts';
 import { catalogDirectoryOf } from '../local-cluster/temporary-cluster.ts';
 
-type RunHandlers = Pick<
-  EndpointHandlers,
-  | `drill.${'list' | 'check' | 'grammar' | 'runs' | 'get' | 'report' | 'deleteRun'}`
-  | `failure.${'list' | 'get' | 'delete'}`
-  | `serviceDrill.${'list' | 'get' | 'leaveUnchecked' | 'delete' | 'report'}`
->;
+type RunHandlers = ProbeArchiveHandlers &
+  Pick<
+    EndpointHandlers,
+    | `drill.${'list' | 'check' | 'grammar' | 'runs' | 'get' | 'report' | 'deleteRun'}`
+    | `failure.${'list' | 'get' | 'delete'}`
+    | `serviceDrill.${'list' | 'get' | 'leaveUnchecked' | 'delete' | 'report'}`
+  >;
 
 const clustersMax = 100;
 /** A failure in progress saves its places more often than this. */
@@ -65,6 +68,10 @@ export class StoppedRuns {
       'serviceDrill.leaveUnchecked': (input) => opened()['serviceDrill.leaveUnchecked'](input),
       'serviceDrill.delete': (input) => opened()['serviceDrill.delete'](input),
       'serviceDrill.report': (input) => opened()['serviceDrill.report'](input),
+      'probe.list': (input) => opened()['probe.list'](input),
+      'probe.get': (input) => opened()['probe.get'](input),
+      'probe.report': (input) => opened()['probe.report'](input),
+      'probe.delete': (input) => opened()['probe.delete'](input),
       'failure.records': (input) =>
         new CountedRecordReader(this.#runtime, new ClusterDirectory(findPath(), this.#runtime.disk)).read(input),
     };
@@ -86,6 +93,7 @@ export class StoppedRuns {
       folder.sweep(() => failures.list().map((each) => each.runId), keptFromWallMs);
     };
     const failures = new FailureRuns({ store, listResults: () => new ResultStore(directory).earlier, deleteResult });
-    return { ...drills, ...failures.handlers(drills['drill.report'], source) };
+    const probes = createProbeArchiveHandlers(new ProbeStore(runtime.disk, folders.probesDirectory));
+    return { ...drills, ...probes, ...failures.handlers(drills['drill.report'], source) };
   }
 }

@@ -4,6 +4,7 @@
   import { nameWriter } from '../../../../main/contract/service-views.ts';
   import { getModel, getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
+  import { chooseProbeTone } from '../../../state/probe-feed.svelte.ts';
   import { outcomeTones } from '../../../state/status-styles.ts';
   import { formatTime, isToday } from '../../../text/date-time.ts';
   import { capitalize } from '../../../text/format.ts';
@@ -14,11 +15,12 @@
   import DeclareServiceDialog from './DeclareServiceDialog.svelte';
   import type { MapClient } from './map-nodes.ts';
   import { describeOrigin, describeRead, findLastDrill, findLastFailure } from './service-details.ts';
+  import ProbeServiceDialog from './ProbeServiceDialog.svelte';
   import ServiceControls from './ServiceControls.svelte';
   import ServiceOutput from './ServiceOutput.svelte';
 
   const { client, onclose }: { client: MapClient; onclose: () => void } = $props();
-  const { cluster, router } = getPage();
+  const { cluster, probes, router } = getPage();
   const model = getModel();
 
   const { declared } = $derived(client);
@@ -49,6 +51,9 @@
     intervalMs: 10_000,
   });
   const lastDrill = $derived(findLastDrill(client.name, drills.value ?? []));
+  const lastProbe = $derived(probes.kept?.find(({ service }) => service === client.name));
+  const isProbed = $derived(probes.isRunning && probes.current?.service === client.name);
+  let showsProbe = $state(false);
 </script>
 
 {#snippet topicLink(topic: string)}<a href={router.href('topics', [topic])}>{topic}</a>{/snippet}
@@ -60,7 +65,16 @@
       <h2>{client.name}</h2>
       <span class={{ truncate: declared }}>{origin.join(' · ')}</span>
     </div>
-    {#if declared}<ServiceControls service={declared} />
+    {#if declared}
+      {#if !declared.isTraffic}<Button
+          look="quiet"
+          disabled={probes.isRunning}
+          tip={probes.isRunning ? 'A probe is running' : undefined}
+          onclick={() => (showsProbe = true)}
+        >
+          Probe…
+        </Button>{/if}
+      <ServiceControls service={declared} />
     {:else if canBeDeclared}<Button look="quiet" onclick={() => (showsDeclaration = true)}>
         Run with Highwater…
       </Button>{/if}
@@ -123,6 +137,19 @@
         <dd>Unknown</dd>
         <dd class="state">{capitalize(drills.refusal.message)}</dd>
       {/if}
+      {#if isProbed}
+        <dt>Probe</dt>
+        <dd><a href={router.href('drills', ['probe'])}>Running</a></dd>
+      {:else if lastProbe}
+        {const { probeId, startedWallMs, title } = $derived(lastProbe)}
+        <dt>Last probe</dt>
+        <dd>
+          <a href={router.href('drills', ['probe', probeId])}>
+            {isToday(startedWallMs) ? 'Today ' : ''}{formatTime(startedWallMs)}
+          </a>
+        </dd>
+        <dd class={['state', chooseProbeTone(lastProbe)]}>{title}</dd>
+      {/if}
       {#if declared}
         <dt>Folder</dt>
         <dd class="mono truncate" data-no-terms>{declared.directory}</dd>
@@ -131,6 +158,7 @@
   </div>
   {#if declared}<ServiceOutput name={declared.name} showsInstances={declared.instances > 1} />{/if}
 </section>
+{#if showsProbe}<ProbeServiceDialog name={client.name} onclose={() => (showsProbe = false)} />{/if}
 {#if showsDeclaration}<DeclareServiceDialog name={client.name} onclose={() => (showsDeclaration = false)} />{/if}
 
 <style>

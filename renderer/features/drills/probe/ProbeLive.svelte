@@ -33,7 +33,7 @@
 <section aria-label="Running probe">
   <header>
     <div>
-      <h2 class="truncate">{probe.command.join(' ')}</h2>
+      <h2 class="truncate">{probe.service ?? probe.command.join(' ')}</h2>
       <p role="status">
         {progress === null ? 'Starting a cluster' : progress.planned === 0 ? progress.text : `Now: ${progress.text}`}
       </p>

@@ -39,19 +39,28 @@
   });
   const report = $derived(reportRequest.value);
   const warnings = $derived(report?.warnings ?? []);
-  const title = $derived(report === null ? '' : formatProbeReportTitle(report));
+  const title = $derived(report?.service === undefined ? 'Probe' : `Probe of ${report.service}`);
   const types = { html: 'text/html', json: 'application/json', drill: 'text/yaml' } as const;
 
   /** A saved report lacks some settings, such as the environment, so an older probe opens the form for review. */
   async function probeAgain(): Promise<void> {
-    const request = draft.requests.get(probeId);
     try {
+      if (report?.service !== undefined) return await probeServiceAgain(report.service, report.promise);
+      const request = draft.requests.get(probeId);
       if (request === undefined) draft.commands.command = joinCommand(report?.command ?? []);
       else draft.requests.set((await cluster.bridge.request('probe.start', request)).probeId, request);
       router.go('drills', ['probe']);
     } catch (error) {
       notices.refused('The probe did not start', toDisplayableError(error));
     }
+  }
+
+  /** The service is planned again, because its fix may have changed its command. */
+  async function probeServiceAgain(name: string, promise: ProbeReport['promise']): Promise<void> {
+    const { request, obstacle } = await cluster.bridge.request('probe.planService', { name });
+    if (obstacle !== null) throw new Error(obstacle.text);
+    await cluster.bridge.request('probe.start', { ...request, promise });
+    router.go('drills', ['probe']);
   }
 
   async function save(form: keyof typeof types): Promise<void> {
@@ -93,6 +102,11 @@
   <div class="body">
     {#if reportRequest.refusal}<RefusalBox refusal={reportRequest.refusal} />{/if}
     {#if report}
+      <section class="verdict" aria-label="Verdict">
+        <StateGlyph {...chooseProbeGlyph(report.outcome, warnings.length > 0)} size={14} />
+        <h2>{formatProbeReportTitle(report)}</h2>
+        {#if report.moments.length > 0}<p>{formatProbeVerdict(report)}</p>{/if}
+      </section>
       <p class="command">
         <code>{report.command.join(' ')}</code>
         {describeProgramTopics(report)} · {formatBrokerEngine(report.engine)}
@@ -115,9 +129,6 @@
         </section>
       {/each}
       {#if report.moments.length > 0}
-        <p class="verdict">
-          <StateGlyph {...chooseProbeGlyph(report.outcome, warnings.length > 0)} />{formatProbeVerdict(report)}
-        </p>
         <ProbeMoments {probeId} conversation={report.conversation} moments={report.moments} />
       {/if}
     {/if}
@@ -135,6 +146,7 @@
     line-height: 20px;
   }
   .command {
+    margin-bottom: 12px;
     color: var(--text-2);
     font-size: var(--size-table);
   }
@@ -170,10 +182,19 @@
     color: var(--text-2);
   }
   .verdict {
-    display: flex;
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
     align-items: center;
-    gap: 8px;
-    margin: 12px 0;
-    font-weight: 550;
+    gap: 2px 8px;
+    margin-bottom: 8px;
+  }
+  .verdict h2 {
+    font-size: var(--size-headline);
+    line-height: 24px;
+    font-weight: 600;
+  }
+  .verdict p {
+    grid-column: 2;
+    color: var(--text-2);
   }
 </style>

@@ -30,7 +30,7 @@
   <li>
     <a href={router.href('drills', ['probe', probe.probeId])}>
       <StateGlyph {...chooseProbeGlyph(probe.outcome, probe.hasWarnings === true)} />
-      <code class="truncate">{probe.command.join(' ')}</code>
+      <code class="truncate">{probe.service ?? probe.command.join(' ')}</code>
       <span class="truncate">{probe.summary}</span>
       <time>{formatDateTimeWithoutMillis(probe.startedWallMs)}</time>
     </a>

@@ -1,4 +1,4 @@
-<!-- Lists the manual failures, the drills and the simulated changes of all local clusters, newest first. -->
+<!-- Lists the manual failures, the drills, the probes and the simulated changes of all local clusters, newest first. -->
 <script lang="ts">
   import Trash from '@lucide/svelte/icons/trash';
   import { untrack } from 'svelte';
@@ -20,9 +20,17 @@
   import IconButton from '../../../ui/IconButton.svelte';
   import RefusalBox from '../../../ui/RefusalBox.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
-  import { toDrillRow, toFailureRow, toServiceDrillRow, toWhatIfRow, withLiveResult, type RunRow } from './run-rows.ts';
+  import {
+    toDrillRow,
+    toFailureRow,
+    toProbeRow,
+    toServiceDrillRow,
+    toWhatIfRow,
+    withLiveResult,
+    type RunRow,
+  } from './run-rows.ts';
 
-  const { link, cluster, drills, router, workspaces, appPreferences } = getPage();
+  const { link, cluster, drills, probes, router, workspaces, appPreferences } = getPage();
   const saved = new RequestState<{ readonly rows: readonly RunRow[]; readonly refusals: readonly ErrorResponse[] }>();
   const clusters = $derived(workspaces.list?.workspaces.filter(({ settings }) => settings.kind === 'local') ?? null);
   let serviceDrillPhase = $state('');
@@ -33,6 +41,7 @@
       clusters?.map(({ id, name, state, drilling, figures }) => [id, name, state, drilling, figures?.status]),
       cluster.model?.facts.results?.map(({ startWallMs, isFinal }) => [startWallMs, isFinal]),
       drills.isRunning,
+      probes.isRunning,
       serviceDrillPhase,
     ]),
   );
@@ -46,15 +55,17 @@
     const refusals: ErrorResponse[] = [];
     const lists = all.map(async (each) => {
       try {
-        const [{ runs }, failures, serviceDrills] = await Promise.all([
+        const [{ runs }, failures, serviceDrills, probeList] = await Promise.all([
           link.bridge.request('drill.runs', {}, each.id),
           link.bridge.request('failure.list', {}, each.id),
           link.bridge.request('serviceDrill.list', {}, each.id),
+          link.bridge.request('probe.list', {}, each.id),
         ]);
         return [
           ...runs.map((run) => toDrillRow(run, each)),
           ...failures.map((run) => toFailureRow(run, each)),
           ...serviceDrills.map((drill) => toServiceDrillRow(drill, each)),
+          ...probeList.probes.map((probe) => toProbeRow(probe, each)),
         ];
       } catch (error) {
         const refusal = toDisplayableError(error);
@@ -72,16 +83,18 @@
     ].sort((one, other) => other.startedWallMs - one.startedWallMs),
   );
 
-  function open({ workspace, runId }: RunRow): void {
-    const path = [isServiceDrillId(runId) ? 'services' : 'runs', runId];
+  function open({ workspace, runId, isProbe }: RunRow): void {
+    const path = [isProbe ? 'probe' : isServiceDrillId(runId) ? 'services' : 'runs', runId];
     if (workspace === null) router.go('drills', ['what-if'], { branch: runId });
     else if (workspaces.keyOf(workspace) === workspaces.keyOf(router.route.workspace)) router.go('drills', path);
     else location.hash = formatRouteHash({ workspace, screen: 'drills', path, query: {} });
   }
 
   let runToDelete = $state.raw<RunRow | null>(null);
-  async function deleteRun({ workspace, runId }: RunRow): Promise<void> {
+  async function deleteRun({ workspace, runId, isProbe }: RunRow): Promise<void> {
     if (workspace === null) deleteWhatIf(appPreferences, runId);
+    else if (isProbe)
+      await link.bridge.request('probe.delete', { probeId: runId }, workspace).then(() => probes.reload());
     else if (isServiceDrillId(runId)) await link.bridge.request('serviceDrill.delete', { drillId: runId }, workspace);
     else await link.bridge.request(isFailureRunId(runId) ? 'failure.delete' : 'drill.deleteRun', { runId }, workspace);
     if (clusters) await saved.load(loadRows(clusters));
@@ -126,7 +139,11 @@
 {/snippet}
 <!-- The bar illustrates the result beside it, so a screen reader skips it. -->
 {#snippet bar(run: RunRow)}
-  <span class="bar" aria-hidden="true" style:visibility={isServiceDrillId(run.runId) ? 'hidden' : undefined}>
+  <span
+    class="bar"
+    aria-hidden="true"
+    style:visibility={run.isProbe || isServiceDrillId(run.runId) ? 'hidden' : undefined}
+  >
     {#each run.bar as { from, to, kind }, index (index)}
       <span class={kind} style:left="{from * 100}%" style:width="{(to - from) * 100}%"></span>
     {/each}
@@ -166,9 +183,8 @@
   <Dialog bind:open={() => true, () => (runToDelete = null)} title="Delete this run?">
     <DialogForm onsubmit={() => deleteRun(run)} onclose={() => (runToDelete = null)} submit="Delete" danger>
       <p>
-        “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and {isServiceDrillId(
-          run.runId,
-        )
+        “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and {run.isProbe ||
+        isServiceDrillId(run.runId)
           ? 'the replays of all its failures'
           : 'its replay'}.
         {#if isFailureRunId(run.runId) || isServiceDrillId(run.runId)}So is the copy of its lost records.{/if}

@@ -46,6 +46,7 @@ function renderList(listShopFailures: () => readonly FailureRunSummary[]) {
       handlers: {
         'drill.runs': () => ({ current: null, runs: drills.shift() ?? [] }),
         'serviceDrill.list': () => [],
+        'probe.list': () => ({ current: null, probes: [] }),
         'failure.delete': deleteFailure,
         'failure.list': () => failures.shift()?.() ?? [],
       },

@@ -1,13 +1,15 @@
-// Builds the rows of the list of runs from the failures and drills of each local cluster, and from the what-ifs.
+// Builds the rows of the list of runs from the failures, drills and probes of each local cluster, and from the what-ifs.
 
 import type { DrillRunSummary } from '../../../../main/contract/drill-views.ts';
 import type { StoredResult } from '../../../../main/contract/episode-views.ts';
 import { toFailureRunId, type FailureRunSummary } from '../../../../main/contract/failure-runs.ts';
+import type { ProbeSummary } from '../../../../main/contract/probe-views.ts';
 import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
 import type { SavedWhatIf } from '../../../../main/drills/common/what-if/saved-what-if.ts';
 import { summarizeFailureRun } from '../../../../main/results/words/run-outline.ts';
 import { describeDrill } from '../../../../main/service-drill/common/headline.ts';
 import { judgeDrill } from '../../../../main/service-drill/common/verdict.ts';
+import { chooseProbeTone } from '../../../state/probe-feed.svelte.ts';
 import { findShownRunState, runStateLabels } from '../drill-words.ts';
 
 export type RunRow = FailureRunSummary & {
@@ -17,6 +19,8 @@ export type RunRow = FailureRunSummary & {
   readonly status: string;
   readonly hasFailed: boolean;
   readonly where: string;
+  /** Set if `runId` is the id of a probe. */
+  readonly isProbe?: true;
 };
 
 type Cluster = { readonly id: string; readonly name: string };
@@ -68,6 +72,23 @@ export function toServiceDrillRow(drill: ServiceDrill, { id, name }: Cluster): R
     workspace: id,
     status: verdict === null ? 'Running' : verdictLabels[verdict],
     hasFailed: verdict === 'failed',
+    where: name,
+  };
+}
+
+export function toProbeRow(probe: ProbeSummary, { id, name }: Cluster): RunRow {
+  const { probeId, service, command, startedWallMs, title, outcome } = probe;
+  return {
+    runId: probeId,
+    isProbe: true,
+    title: `Probe of ${service ?? command.join(' ')}`,
+    startedWallMs,
+    summary: `${title}.`,
+    tone: chooseProbeTone(probe),
+    bar: [],
+    workspace: id,
+    status: verdictLabels[outcome === 'broken' ? 'failed' : outcome],
+    hasFailed: outcome === 'broken',
     where: name,
   };
 }
