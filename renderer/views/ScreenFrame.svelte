@@ -7,7 +7,7 @@
   import NeedsLocal from '../features/navigation/NeedsLocal.svelte';
   import ScreenHead from '../features/navigation/ScreenHead.svelte';
   import { findCurrentTab } from '../state/sidebar.ts';
-  import { screenByName, screenEntries } from './screens.ts';
+  import { screenByName, screenEntries, type ScreenEntry } from './screens.ts';
   import WhatIfScreen from './WhatIfScreen.svelte';
   import ErrorBoundary from '../ui/ErrorBoundary.svelte';
   import PageBody from '../ui/PageBody.svelte';
@@ -15,8 +15,9 @@
   import PageHead from '../ui/PageHead.svelte';
 
   const { cluster, router, workspaces } = getPage();
-  let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
-  const cacheView = (name: string, view: Component): void => void (loaded = new Map(loaded).set(name, view));
+  let loaded = $state.raw<ReadonlyMap<ScreenEntry['load'], Component>>(new Map());
+  const cacheView = (load: ScreenEntry['load'], view: Component): void =>
+    void (loaded = new Map(loaded).set(load, view));
   let problem = $state<string | null>(null);
   const entry = $derived(screenByName(router.route.screen));
   const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
@@ -27,20 +28,20 @@
   // Derive the component instead of setting it in an effect. Otherwise the previous screen would briefly render with
   // the new route.
   const View = $derived.by(() => {
-    const known = loaded.get(entry.name);
+    const known = loaded.get(entry.load);
     if (known) return known;
     const loading = entry.load();
     return loading instanceof Promise ? null : loading;
   });
 
   $effect(() => {
-    const { name, load } = entry;
+    const { load } = entry;
     problem = null;
-    if (loaded.has(name)) return;
+    if (loaded.has(load)) return;
     const loading = load();
     if (!(loading instanceof Promise)) return;
     loading.then(
-      (view) => cacheView(name, view),
+      (view) => cacheView(load, view),
       (error: unknown) => (problem = errorMessage(error)),
     );
   });
@@ -51,9 +52,9 @@
   $effect(() => {
     if (!mayPrefetch) return;
     const fetchAll = (): void => {
-      for (const { name, load, constants = [] } of screenEntries) {
+      for (const { load, constants = [] } of screenEntries) {
         void Promise.resolve(load()).then(
-          (view) => cacheView(name, view),
+          (view) => cacheView(load, view),
           () => undefined,
         );
         for (const endpoint of constants) void cluster.responses.request(endpoint, {}).catch(() => undefined);

@@ -7,18 +7,21 @@ import ClusterScreen from './ClusterScreen.svelte';
 type ScreenView = {
   /** Endpoints with constant responses that the screen needs on opening. They are prefetched along with its code. */
   readonly constants?: readonly ('producers.presets' | 'drill.list')[];
-  load(): Component | Promise<Component>;
+  readonly load: () => Component | Promise<Component>;
 };
 export type ScreenEntry = ScreenDefinition & ScreenView & { readonly name: ScreenName };
 
 const view = (loading: Promise<{ default: Component }>): Promise<Component> => loading.then((module) => module.default);
 
+/** Both screens must have the same loader, by which views are cached. Otherwise a change between them would remount the page. */
+const topicsView: ScreenView = { load: () => view(import('./TopicsScreen.svelte')) };
+
 const views: Readonly<Record<ScreenName, ScreenView>> = {
   workspaces: { load: () => view(import('./WorkspacesScreen.svelte')) },
   cluster: { load: () => ClusterScreen },
   services: { load: () => view(import('./ServicesScreen.svelte')) },
-  topics: { load: () => view(import('./TopicsScreen.svelte')) },
-  messages: { load: () => view(import('./TopicsScreen.svelte')) },
+  topics: topicsView,
+  messages: topicsView,
   schemas: { load: () => view(import('./SchemasScreen.svelte')) },
   groups: { load: () => view(import('./GroupsScreen.svelte')) },
   connectors: { load: () => view(import('./ConnectorsScreen.svelte')) },

@@ -105,6 +105,8 @@ test('the palette takes the keys that are typed before its first frame, and “n
 });
 
 test('the keys that follow a command reach its screen, and not the next palette', async ({ page, url }) => {
+  // A busy browser has not yet prefetched the other screens.
+  await page.addInitScript('window.requestIdleCallback = () => 0');
   await page.goto(`${url}#/messages/orders`);
   await expect(page.getByRole('grid', { name: 'Records of orders' })).toBeVisible();
   await page.evaluate('void (window.requestAnimationFrame = () => 0)');
