@@ -1,4 +1,4 @@
-// Lets the pages of one Playwright worker simulate each sequence of failures only once. A simulation is deterministic, so
+// Lets the pages of one Playwright worker prepare each search and simulate each sequence only once. A simulation is deterministic, so
 // a stored response equals the one that the simulator would give. Every new request goes to the page's own simulator.
 
 import type { Page } from '@playwright/test';
@@ -14,7 +14,7 @@ const pageScript = `
   Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 });
   globalThis.Worker = class extends Worker {
     async postMessage(request, transfer) {
-      if (request.call !== 'trySchedule') return super.postMessage(request, transfer);
+      if (!['prepareSearch', 'trySchedule'].includes(request.call)) return super.postMessage(request, transfer);
       const data = await readSimulation(request);
       if (data !== undefined) return this.dispatchEvent(new MessageEvent('message', { data }));
       this.addEventListener('message', (event) => storeSimulation(request, event.data), { once: true });
@@ -23,8 +23,10 @@ const pageScript = `
   };`;
 
 /** A fix and the topic that it was applied to have the same drill, apart from its name and the order of its keys. */
-const keyOf = ({ source }: SearchRequest): string =>
-  stringify({ ...parse(source), name: undefined }, { sortMapEntries: true });
+const keyOf = ({ call, source }: SearchRequest): string =>
+  call === 'prepareSearch'
+    ? `${call} ${source}`
+    : stringify({ ...parse(source), name: undefined }, { sortMapEntries: true });
 
 const harmlessOutcome: Outcome = { harms: [], measures: {}, problem: null };
 
@@ -34,7 +36,7 @@ const harmlessOutcome: Outcome = { harms: [], measures: {}, problem: null };
  */
 export async function cacheSimulations(page: Page, isSampled: (title: string) => boolean = () => true): Promise<void> {
   await page.exposeFunction('readSimulation', (request: SearchRequest): SearchResponse | undefined => {
-    if (!isSampled(parse(request.source).title)) return { result: harmlessOutcome };
+    if (request.call === 'trySchedule' && !isSampled(parse(request.source).title)) return { result: harmlessOutcome };
     return responses.get(keyOf(request));
   });
   await page.exposeFunction('storeSimulation', (request: SearchRequest, response: SearchResponse) => {

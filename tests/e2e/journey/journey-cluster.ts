@@ -1,8 +1,10 @@
-// The cluster that all tests in journey.spec.ts share. It has a schema registry, SASL logins, demo traffic and an Avro
+// The cluster that all tests in journey.spec.ts share. It has a schema registry, SASL logins, the demo and an Avro
 // topic with two schema versions. The app runs it as a local cluster, and also connects to it as an external cluster.
 
 import { expect, type Page } from '@playwright/test';
 import { Kafka, logLevel, type Admin } from 'kafkajs';
+import { sendRequestToRunningCluster } from '../../../app/cli/running.ts';
+import { defaultDemoPerSecond } from '../../../main/contract/demo-limits.ts';
 import { longTimeouts, TestCluster } from '../../support/cluster.ts';
 import { FakeConnectWorker } from '../../support/connect/recorded-worker.ts';
 import { WebSocketApiClient } from '../../support/contract-client.ts';
@@ -49,7 +51,7 @@ export class SharedEndToEndCluster {
   }
 
   static async start(): Promise<SharedEndToEndCluster> {
-    const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
+    const app = ['app', '--json', '--no-open', '--no-demo', '--ephemeral', '--cluster-port', '0'];
     const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
     return new SharedEndToEndCluster(
       await TestCluster.start(...app, ...features, ...longTimeouts),
@@ -88,6 +90,18 @@ export class SharedEndToEndCluster {
     await producer.disconnect();
     const partitions = [0, 1, 2].map((partition) => ({ partition, offset: String(partition + 2) }));
     await this.admin.setOffsets({ groupId: 'audit', topic: 'customers', partitions });
+    await this.setTraffic(true);
+    await this.cluster.until('the demo has its group', ({ groups }) =>
+      groups.some(({ groupId }) => groupId === 'billing'),
+    );
+    await this.setTraffic(false);
+  }
+
+  /** The demo's traffic costs a third of a core, so it runs only in the tests that look at it. */
+  async setTraffic(isOn: boolean): Promise<void> {
+    const { dataDir } = this.cluster.ready;
+    if (isOn) await sendRequestToRunningCluster(dataDir, 'workload.start', { messagesPerSecond: defaultDemoPerSecond });
+    else await sendRequestToRunningCluster(dataDir, 'workload.stop', {});
   }
 
   /** Adds the cluster to the app a second time, as the external connection `@remote` with a login. */

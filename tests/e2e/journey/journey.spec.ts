@@ -42,6 +42,18 @@ const test = base.extend<{ watch: PageErrorWatcher }, { journey: SharedEndToEndC
   ],
 });
 
+/** A test with the demo's traffic. */
+const liveTest = test.extend<{ traffic: void }>({
+  traffic: [
+    async ({ journey }, use) => {
+      await journey.setTraffic(true);
+      await use();
+      await journey.setTraffic(false);
+    },
+    { auto: true },
+  ],
+});
+
 const screenAddresses = screenDefinitions.flatMap(({ name, parts = [] }) => [
   name,
   ...parts.map(({ path = [], query }) => `${[name, ...path].join('/')}?${new URLSearchParams(query)}`),
@@ -71,11 +83,17 @@ async function expectLoaded(page: Page): Promise<void> {
   await expect(page.getByRole('main').getByRole('alert')).toHaveCount(0);
 }
 
-/** The whole search has its own spec, and would occupy a core for the rest of the tour. */
-async function cancelAfterFirstSequence(page: Page): Promise<void> {
+/**
+ * The whole search has its own spec, and would occupy a core for the rest of the tour. Its first sequence needs about six
+ * seconds of CPU time, for which it must not compete with the traffic of three brokers.
+ */
+async function searchUntilFirstSequence(page: Page, tab: Locator, journey: SharedEndToEndCluster): Promise<void> {
+  await journey.setTraffic(false);
+  await tab.click();
+  await expectLoaded(page);
   await expect(page.getByRole('main')).toContainText(/\b[1-9]\d* of \d+ sequences/);
   await page.getByRole('button', { name: 'Cancel', exact: true }).click();
-  await expectLoaded(page);
+  await journey.setTraffic(true);
 }
 
 for (const [kind, prefix] of [
@@ -88,7 +106,7 @@ for (const [kind, prefix] of [
       await expectLoaded(page);
     };
 
-    test('every screen and detail tab opens without an error', async ({ page, journey }) => {
+    liveTest('every screen and detail tab opens without an error', async ({ page, journey }) => {
       await cacheSimulations(page);
       await open(page, journey, 'settings');
       const visit = async (address: string) => {
@@ -100,9 +118,9 @@ for (const [kind, prefix] of [
         await test.step(address, async () => {
           await visit(address);
           for (const tab of await page.getByRole('tab').all()) {
-            await tab.click();
+            const isSearch = (await tab.innerText()).startsWith('Find what breaks it');
+            await (isSearch ? searchUntilFirstSequence(page, tab, journey) : tab.click());
             await expectLoaded(page);
-            if ((await tab.innerText()).startsWith('Find what breaks it')) await cancelAfterFirstSequence(page);
           }
         });
       }
@@ -192,7 +210,7 @@ for (const [kind, prefix] of [
       });
     }
 
-    test('live updates do not restart a screen’s queries or subscriptions', async ({ page, journey, watch }) => {
+    liveTest('live updates do not restart a screen’s queries or subscriptions', async ({ page, journey, watch }) => {
       const screens: Record<string, Locator> = {
         cluster: page.getByRole('group', { name: 'Cluster diagram' }).getByText('orders').first(),
         'cluster?view=table': page.getByRole('grid').getByText('orders').first(),
@@ -207,23 +225,22 @@ for (const [kind, prefix] of [
       }
     });
 
-    test('the live message list grows until Pause is clicked, and does not resume by itself', async ({
-      page,
-      journey,
-      watch,
-    }) => {
-      await open(page, journey, 'messages/orders?from=live');
-      const rowCount = async () => Number(await page.getByRole('grid').getAttribute('aria-rowcount'));
-      await expect.poll(rowCount).toBeGreaterThan(1);
-      const before = await rowCount();
-      await watch.expectNoQueryRestarts();
-      expect(await rowCount()).toBeGreaterThan(before);
+    liveTest(
+      'the live message list grows until Pause is clicked, and does not resume by itself',
+      async ({ page, journey, watch }) => {
+        await open(page, journey, 'messages/orders?from=live');
+        const rowCount = async () => Number(await page.getByRole('grid').getAttribute('aria-rowcount'));
+        await expect.poll(rowCount).toBeGreaterThan(1);
+        const before = await rowCount();
+        await watch.expectNoQueryRestarts();
+        expect(await rowCount()).toBeGreaterThan(before);
 
-      const pause = page.getByRole('button', { name: 'Pause', exact: true });
-      await pause.click();
-      await watch.expectNoQueryRestarts();
-      await expect(pause).toBeHidden();
-    });
+        const pause = page.getByRole('button', { name: 'Pause', exact: true });
+        await pause.click();
+        await watch.expectNoQueryRestarts();
+        await expect(pause).toBeHidden();
+      },
+    );
 
     test('the leaders, offsets and lag in the UI match what kafkajs reports', async ({ page, journey }) => {
       const { admin } = journey;
