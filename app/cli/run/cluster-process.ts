@@ -20,7 +20,7 @@ export type ClusterProcess = {
   stop(): Promise<number>;
 };
 
-/** As the first argument of `up`, it gives the project three brokers. Only a drill passes it, so it is no public option. */
+/** This first argument of `up` gives the project three brokers. Only a drill passes it, so it is no public option. */
 export const growProjectArgument = '--grow-project-for-drill';
 
 export function startClusterProcess(upArguments: readonly string[]): ClusterProcess {

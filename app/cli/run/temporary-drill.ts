@@ -17,7 +17,7 @@ type TemporaryDrill = {
   /** The options of the cluster. */
   readonly values: RunValues;
   readonly names: string[];
-  /** The number of brokers that was asked for, if the cluster gets three instead. */
+  /** The number of brokers in the project or the options, if the cluster gets three instead. */
   readonly grownFrom?: 1 | 2;
   readonly growsProject: boolean;
 };
