@@ -97,6 +97,7 @@ const { 'with-stdin': _withStdin, ...runOptions } = upOptions;
 
 /** With a file or a command, `drill services` also takes the options of `run`. */
 export const serviceDrillOptions = {
+  file: valueOption('FILE', 'services: the project file of a temporary cluster, whose services run without a question'),
   service: repeatableOption('NAME', 'services: waits for this service, and judges only the named ones'),
   unchecked: repeatableOption('NAME', 'services: lets this service pass although its results cannot be checked'),
   'max-wait': valueOption('TIME', 'services: fails a service whose wait was certainly longer, such as 20s'),

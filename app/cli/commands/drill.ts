@@ -52,7 +52,7 @@ export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.drill);
   const [verb, subject, ...rest] = parsed.positionals;
   if (verb === 'services') throw new UsageError('put the options after "drill services"');
-  for (const name of ['service', 'max-wait', 'strict', 'cluster', 'data'] as const)
+  for (const name of ['file', 'service', 'max-wait', 'strict', 'cluster', 'data'] as const)
     if (parsed.values[name] !== undefined) throw new UsageError(`--${name} belongs to drill services`);
   if (rest.length > 0)
     throw new UsageError(`drill ${verb ?? ''} takes one name or file; unexpected: "${rest.join(' ')}"`);
