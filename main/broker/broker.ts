@@ -198,6 +198,7 @@ class BrokerNode implements RunningBroker {
       directory: this.#logs.main,
       controllerAddresses: this.#config.controllerAddresses,
       starvation,
+      firstLeaderEpochOf: hosted.creationHolds?.firstLeaderEpochOf,
       firstProducerId: this.#config.firstProducerId ?? 0,
       loader: this.#loader,
       journal: this.#journal,

@@ -88,8 +88,11 @@ export type BrokerCommand =
   /** Holds all Produce requests until `release-writes`. The broker responds with `writes-held` and the same `number`. */
   | { readonly type: 'hold-writes'; readonly number: number }
   | { readonly type: 'release-writes' }
-  /** Prevents the automatic creation of a topic for the next `forMs` milliseconds. A value of 0 allows it again. */
-  | { readonly type: 'hold-creation'; readonly topic: string; readonly forMs: number }
+  /**
+   * Prevents the automatic creation of a topic for the next `forMs` milliseconds. A value of 0 allows it again. If it is
+   * created on request meanwhile, its partitions start with `leaderEpoch`.
+   */
+  | { readonly type: 'hold-creation'; readonly topic: string; readonly forMs: number; readonly leaderEpoch: number }
   /** Replaces the broker's set of active faults. The broker confirms with `faultsApplied` and the same `number`. */
   | { readonly type: 'faults'; readonly number: number; readonly faults: BrokerFaults }
   /**

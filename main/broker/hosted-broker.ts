@@ -142,7 +142,7 @@ export class HostedBroker {
       case 'release-writes':
         return this.#running?.releaseWrites();
       case 'hold-creation':
-        return this.#creationHolds.hold(command.topic, command.forMs);
+        return this.#creationHolds.hold(command.topic, command.forMs, command.leaderEpoch);
       case 'faults':
         this.#applyFaults(command.faults);
         return this.#host.channel.send({ type: 'faultsApplied', number: command.number });

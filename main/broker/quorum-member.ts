@@ -42,6 +42,7 @@ export type QuorumMemberOptions = {
   readonly loader: MetadataLoader;
   readonly journal: Journal;
   readonly starvation: StarvationPolicy | undefined;
+  readonly firstLeaderEpochOf?: ((topic: string) => number) | undefined;
   readonly security: NodeSecurity;
   readonly authFailures: AuthFailureReporter;
   readonly log: (text: string) => void;
@@ -106,6 +107,7 @@ export class QuorumMember {
       raft: this.raft,
       loader,
       replicasMax: replicaLimitForHeap(runtime.heapBytesMax),
+      firstLeaderEpochOf: options.firstLeaderEpochOf,
       starvation: options.starvation,
       fatal: (error) => runtime.fatal(error),
     });

@@ -151,6 +151,12 @@ test('a running group and a producer are named if their topic must be created ag
   expect((await resetNow()).warnings).toEqual([
     expect.stringMatching(/^topic wide was created again.* group workers;/),
   ]);
+  // This is the second replacement of the topic, and each one continues the leader epochs.
+  const readEpochs = async () =>
+    (await fetchRunningClusterView(dataDir)).partitions.flatMap((each) =>
+      each.topic === 'wide' ? each.leaderEpoch : [],
+    );
+  await expect.poll(readEpochs).toEqual([2]);
 });
 
 test('a transaction that stays open is named, and its producer is not fenced', async () => {

@@ -57,6 +57,8 @@ export type ControllerDecisionContext = {
   readonly useMutations?: (count: number) => void;
   /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax?: number;
+  /** Returns the leader epoch of a new topic's partitions. The default is 0. */
+  readonly firstLeaderEpochOf?: ((topic: string) => number) | undefined;
 };
 
 export type ControllerResult<Response> = {

@@ -75,6 +75,7 @@ export type QuorumControllerOptions = {
   readonly loader: MetadataLoader;
   /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax: number;
+  readonly firstLeaderEpochOf?: ((topic: string) => number) | undefined;
   /** Absent in a simulation, whose nodes never wait for a core. */
   readonly starvation?: StarvationPolicy | undefined;
   /**
@@ -240,9 +241,10 @@ export class QuorumController {
   }
 
   #decisionContext(active: ActiveState): ControllerDecisionContext {
-    const { clock, random, clusterId, settings, raft, replicasMax } = this.#options;
+    const { clock, random, clusterId, settings, raft, replicasMax, firstLeaderEpochOf } = this.#options;
     return {
       replicasMax,
+      firstLeaderEpochOf,
       image: active.image,
       settings,
       clusterId,

@@ -143,10 +143,11 @@ function createTopic(
   const partitions = topic.assignments.length > 0 ? assignedPartitions(view, topic) : placedPartitions(view, topic);
   view.useMutations?.(partitions.length);
   const topicId = toTopicId(randomUuid(view.random));
+  const leaderEpoch = toLeaderEpoch(view.firstLeaderEpochOf?.(topic.name) ?? 0);
   const records: MetadataRecord[] = [
     { name: 'TopicRecord', version: 0, value: { name: topic.name, topicId } },
     ...configRecords,
-    ...partitions.map((partition, index) => partitionToRecord(topicId, index, partition)),
+    ...partitions.map((partition, index) => partitionToRecord(topicId, index, { ...partition, leaderEpoch })),
   ];
   const result: TopicResult = {
     name: topic.name,

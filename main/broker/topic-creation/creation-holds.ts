@@ -5,19 +5,26 @@ import type { Clock } from '../../runtime/runtime.ts';
 
 export class CreationHolds {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  readonly #untilMs = new Map<string, number>();
+  readonly #holds = new Map<string, { readonly untilMs: number; readonly leaderEpoch: number }>();
 
   constructor(clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock;
   }
 
   /** A duration of 0 releases the topic. */
-  hold(topic: string, forMs: number): void {
-    if (forMs === 0) this.#untilMs.delete(topic);
-    else this.#untilMs.set(topic, this.#clock.monotonicMs() + forMs);
+  hold(topic: string, forMs: number, leaderEpoch = 0): void {
+    if (forMs === 0) this.#holds.delete(topic);
+    else this.#holds.set(topic, { untilMs: this.#clock.monotonicMs() + forMs, leaderEpoch });
   }
 
   has(topic: string): boolean {
-    return this.#clock.monotonicMs() < (this.#untilMs.get(topic) ?? -Infinity);
+    return this.#clock.monotonicMs() < (this.#holds.get(topic)?.untilMs ?? -Infinity);
   }
+
+  /**
+   * Returns the leader epoch with which a new topic starts. It is 0, as in Kafka, unless the topic replaces a held one.
+   * A running librdkafka producer ignores a leader with a lower epoch than it knows, and would stall on that partition.
+   */
+  readonly firstLeaderEpochOf = (topic: string): number =>
+    this.has(topic) ? (this.#holds.get(topic)?.leaderEpoch ?? 0) : 0;
 }

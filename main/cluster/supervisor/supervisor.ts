@@ -413,8 +413,8 @@ export class Supervisor implements ClusterControlOperations {
   }
 
   /** Keeps the running brokers from creating a topic automatically for `forMs` milliseconds. 0 ends the hold. */
-  holdTopicCreation(topic: string, forMs: number): void {
-    for (const broker of this.#brokers.values()) broker.send({ type: 'hold-creation', topic, forMs });
+  holdTopicCreation(topic: string, forMs: number, leaderEpoch = 0): void {
+    for (const broker of this.#brokers.values()) broker.send({ type: 'hold-creation', topic, forMs, leaderEpoch });
   }
 
   /** Makes a broker write a log's buffered index entries, and returns whether it confirmed that. */

@@ -149,7 +149,7 @@ export class HostedClean {
       view: () => view.view(),
       readLinked: () => project.readLinked(),
       topicIdOf: (topic) => view.topicIdOf(topic),
-      holdCreation: (topic, forMs) => supervisor.holdTopicCreation(topic, forMs),
+      holdCreation: (topic, forMs, leaderEpoch) => supervisor.holdTopicCreation(topic, forMs, leaderEpoch),
       listGroups: () => view.view().groups,
       findFetches: (groupId, partition) => view.consumers.find(groupId)?.get(partition)?.run,
       onOwnCommit: (groupId, offsets) =>

@@ -17,15 +17,18 @@ export type RecreationContext = {
   readonly clock: Clock;
   readonly handlers: Pick<EndpointHandlers, 'topics.delete'>;
   readonly topicIdOf: (topic: string) => string | null;
-  readonly holdCreation: (topic: string, forMs: number) => void;
+  readonly holdCreation: (topic: string, forMs: number, leaderEpoch?: number) => void;
 };
 
 /**
  * Suspends the topic's automatic creation meanwhile. Otherwise a running client would create it with the brokers'
- * defaults, and keep that partition count. Throws ClusterError.
+ * defaults, and keep that partition count. The new topic continues the leader epochs, so that clients accept its leaders.
+ * Throws ClusterError.
  */
 export async function recreateTopic(context: RecreationContext, topic: FirstTopic): Promise<void> {
-  context.holdCreation(topic.name, holdMs);
+  await context.client.refresh([topic.name]);
+  const epochs = context.client.topic(topic.name)?.partitions.map(({ leaderEpoch }) => leaderEpoch) ?? [];
+  context.holdCreation(topic.name, holdMs, epochs.reduce((most, each) => Math.max(most, each), 0) + 1);
   await deleteAndCreate(context, topic).finally(() => context.holdCreation(topic.name, 0));
 }
 

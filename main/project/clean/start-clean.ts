@@ -126,8 +126,8 @@ export async function startClean(
 
 /**
  * A running consumer keeps its offsets in the earlier topic, so neither its fetches nor its commits prove anything. It
- * can also commit those offsets, so a restart alone is not enough. A running producer can reject the new topic's lower leader
- * epochs, or keep writing to a partition that is gone.
+ * can also commit those offsets, so a restart alone is not enough. A running producer can fail the records that it
+ * had queued for a partition that is gone.
  */
 function describeRecreation(topic: string, clients: readonly string[]): string {
   return `topic ${topic} was created again after recent use by ${formatList(clients)}; a client that is still running can stall, fail or skip records, so stop it, repeat Start clean or "highwater reset", and then start it`;
