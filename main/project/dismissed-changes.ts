@@ -20,7 +20,7 @@ export function dismissChanges(directory: ClusterDirectory, ids: readonly string
   if (ids.length > 0) directory.writeDocument(fileName, [...new Set([...readDismissed(directory), ...ids])]);
 }
 
-/** Forgets the differences that no longer exist, so that the user is told if one of them returns. */
+/** Forgets the differences that no longer exist, so that the bar appears if one of them returns. */
 export function forgetSettledChanges(directory: ClusterDirectory, presentIds: readonly string[]): void {
   const dismissed = readDismissed(directory);
   const kept = [...dismissed].filter((id) => presentIds.includes(id));

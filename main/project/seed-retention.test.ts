@@ -18,7 +18,7 @@ async function protect(source: string, timestamps: readonly (number | null)[], b
   return { ...report, set: alter.mock.calls.map(([{ set }]) => set) };
 }
 
-test('a topic with the default retention keeps an old seed, and the report says so', async () => {
+test('a topic with the default retention keeps an old seed, and reports that', async () => {
   expect(await protect('default', [8500, null, 2000])).toEqual({
     set: [{ 'retention.ms': '-1' }],
     changes: [expect.stringContaining('set retention.ms=-1 on orders, because its seed')],

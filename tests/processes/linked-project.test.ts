@@ -174,7 +174,7 @@ describe('a linked project', { timeout: 120_000 }, () => {
     expect(readRow().project?.changes?.undismissed).toEqual([]);
   });
 
-  test('says what it has done if Apply fails part of the way', async () => {
+  test('reports its changes if Apply fails part of the way', async () => {
     writeProject('late: { seed: orders.jsonl, configs: { max.message.bytes: 1 } }');
     await expect(apply(await waitForChanges('adds late'))).rejects.toThrow(/Before that, Apply created topic late\b/);
   });

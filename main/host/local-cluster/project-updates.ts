@@ -230,7 +230,7 @@ export class ProjectUpdates {
     const check = known?.version === version ? known : { version, result: validate() };
     this.#seedChecks.set(topic.name, check);
     await check.result.catch((error: unknown) => {
-      // Any other failure, such as a file that was being replaced, says nothing about this version.
+      // Any other failure, such as a file that was being replaced, is unrelated to this version.
       if (!(error instanceof ClusterError && error.code === 'BAD_SEED')) this.#seedChecks.delete(topic.name);
       throw error;
     });
