@@ -83,7 +83,7 @@ export function measureWriteWaits(writer: WriterEvidence, { episode, unmeasured 
     const isUsable = record?.isConfirmed === true && record.acknowledgedMs >= gap.toMs && measured.blindSpot === false;
     const responses = inspectResponses(writer, measured.topic);
     if (isUsable && !isSkewed && instance !== undefined && !instance.acks.includes(0))
-      return narrow(plain, record, instance, startMs, responses, writer.inputs);
+      return narrow(plain, record, instance, startMs, responses, writer);
     const hasObstacle = gap.obstacle !== null && (gap.hasEnded || !wasIdle(gap));
     const possibleMs = lengthOf(intersect(gap, { fromMs: startMs, toMs: Infinity }));
     const likelyMs = measured.cause === null ? 0 : findLikelyMs(plain.bounds);
@@ -116,7 +116,7 @@ function narrow(
   instance: ProducerInstance,
   startMs: number,
   { isUnread, areMissing }: ReturnType<typeof inspectResponses>,
-  inputs: readonly Period[],
+  { inputs, gaps }: WriterEvidence,
 ): WriteWait {
   const { gap, scope, cause, timeoutMs = Infinity } = measured;
   // Until the failure, a send would have been acknowledged.
@@ -150,13 +150,18 @@ function narrow(
   // The rhythm suggests no wait beyond the time at which the producer may have given up on a record.
   const survivedMs = Math.max(Math.round(gap.toMs - waitedFromMs), expiryMsMin, troubledMs);
   const bounds = withEstimate(between(provenMs, limitMs), Math.min(likelyMs, limitMs, isIdle ? Infinity : survivedMs));
-  // Expired sends leave an unusual hole, and the record after it has waited. Without a rhythm, the hole may be a long
-  // rest, unless that record has waited for much of its own lifetime.
+  // Expired sends leave an unusual hole. Without a rhythm, the hole may be a long rest, unless the record after it has
+  // waited for much of its own lifetime. With one, the producer may only have been waiting for another partition.
+  const waitedMs = gap.toMs - waitedFromMs;
+  const isUnexplained =
+    gap.restMsMax === null
+      ? waitedMs >= expiryMsMin / 2
+      : waitedMs >= pauseMsMin || !gaps.some((other) => mayHaveBlocked(other.gap, gap, record));
   const hasHole =
     isOldest &&
     obstacle?.wasWriting === true &&
     record.createdMs - exposedFromMs > pauseMsMin + 2 * record.usualGapMsMax &&
-    gap.toMs - waitedFromMs >= (gap.restMsMax === null ? expiryMsMin / 2 : pauseMsMin);
+    isUnexplained;
   const hasSign = !isIdle && (areMissing || hasHole || hasEarlierRequest(gap, record));
   const durations = { possibleMs: gap.toMs - exposedFromMs, likelyMs };
   const expiry = judgeExpiry(durations, instance.software, timeoutMs, hasSign);
@@ -169,6 +174,12 @@ function narrow(
       scope === 'partition' && { idle: { fromMs: gap.fromMs, toMs: mostMs === 0 ? gap.toMs : waitedFromMs } }),
     expiry: obstacle !== null && expiry,
   };
+}
+
+/** Whether a record of another partition was still waiting when the first record after a hole was due. */
+function mayHaveBlocked(other: Gap, { fromMs }: Gap, { createdMs }: OldestRecord): boolean {
+  const waitedFromMs = other.oldestRecord?.createdMs ?? other.fromMs;
+  return other.toMs > fromMs && waitedFromMs < Math.min(other.toMs, createdMs) - pauseMsMin;
 }
 
 /** An earlier request shows a record that has not survived. */
