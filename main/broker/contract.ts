@@ -454,6 +454,8 @@ export type ClientConnectionChange = {
   readonly acks: readonly number[];
   /** The member id in its latest request to a group, or null if there was none. */
   readonly memberId: string | null;
+  /** The session timeout in its latest JoinGroup request. Absent if it has sent none. */
+  readonly sessionTimeoutMs?: number;
 };
 
 /** The Produce requests of one client id for one topic since the previous report. */

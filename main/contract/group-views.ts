@@ -4,6 +4,8 @@ export type GroupMemberDetail = {
   readonly memberId: string;
   /** `group.instance.id` of a static member. */
   readonly instanceId: string | null;
+  /** Set if a static member of the consumer protocol (KIP-848) has closed, and keeps its partitions for its successor. */
+  readonly isAway?: true;
   readonly clientId: string;
   readonly host: string;
   readonly topics: readonly string[];

@@ -9,6 +9,7 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 import type { ResponseObserver, ResponsePath } from '../../wire/net/response-observer.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { FetchRequest } from '../../wire/protocol/messages/fetch.ts';
+import type { JoinGroupRequest } from '../../wire/protocol/messages/join-group.ts';
 import type { ProduceRequest } from '../../wire/protocol/messages/produce.ts';
 import type { ClientConnectionChange, OpenedClientConnection } from '../contract.ts';
 import { isBrokerClientId } from '../listeners/connection-origin.ts';
@@ -22,6 +23,7 @@ type Entry = {
   readonly readTopics: Set<string>;
   readonly acks: Set<number>;
   memberId: string | null;
+  sessionTimeoutMs?: number;
   hasChanged: boolean;
 };
 
@@ -81,6 +83,7 @@ export class ClientConnections {
         readTopics: [...entry.readTopics],
         acks: [...entry.acks],
         memberId: entry.memberId,
+        ...(entry.sessionTimeoutMs !== undefined && { sessionTimeoutMs: entry.sessionTimeoutMs }),
       });
     }
     return changes;
@@ -129,6 +132,7 @@ export class ClientConnections {
     } else if (memberApis.has(apiKey)) {
       const { groupId, memberId } = body as Readonly<Record<'groupId' | 'memberId', string>>;
       addName(entry, entry.groupIds, groupId);
+      if (apiKey === ApiKey.JoinGroup) entry.sessionTimeoutMs = (body as JoinGroupRequest).sessionTimeoutMs;
       if (memberId === '' || memberId === entry.memberId) return;
       entry.memberId = memberId;
       entry.hasChanged = true;

@@ -41,6 +41,9 @@ const unmatchedFaultsMax = 1000;
 /** The kinds of fault whose first match the brokers report. */
 const reportingKinds: readonly Fault['kind'][] = ['hold', 'error', 'disk-error'];
 
+/** A hold that aims the kill of a service is no failure of a broker, so it stays out of the view and the journal. */
+const isOfCluster = (fault: Fault): boolean => fault.kind !== 'hold' || fault.sockets === undefined;
+
 type PendingConfirmation = { readonly brokerId: number; readonly number: number; readonly done: () => void };
 
 export class FaultControl {
@@ -182,7 +185,7 @@ export class FaultControl {
     const fault = this.#active.find(faultId)?.fault;
     if (fault?.kind !== 'error') return;
     this.#active.setFailedRequestCount(faultId, failedRequests);
-    if (failedRequests < (fault.count ?? Infinity)) return this.#options.onChange(this.#active.all);
+    if (failedRequests < (fault.count ?? Infinity)) return this.#publish();
     this.#exhaustedFaultIds = [...this.#exhaustedFaultIds, faultId].slice(-usedUpFaultsMax);
     void this.#apply([this.#deactivate(faultId, faultId).fault]);
   }
@@ -255,13 +258,17 @@ export class FaultControl {
   }
 
   #recordFaultEvent(kind: 'fault.added' | 'fault.cleared', { id, fault }: ActiveFault, cause: string): void {
-    this.#options.record({ kind, faultId: id, fault }, cause);
-    this.#options.onChange(this.#active.all);
+    if (isOfCluster(fault)) this.#options.record({ kind, faultId: id, fault }, cause);
+    this.#publish();
+  }
+
+  #publish(): void {
+    this.#options.onChange(this.#active.all.filter(({ fault }) => isOfCluster(fault)));
   }
 
   #setHeldMessage(faultId: string, heldMessage: HeldMessage): void {
     this.#active.setHeldMessage(faultId, heldMessage);
-    this.#options.onChange(this.#active.all);
+    this.#publish();
   }
 
   #recordMessageEvent(
@@ -272,7 +279,7 @@ export class FaultControl {
     cause: string,
   ): void {
     const heldMs = this.#options.clock.monotonicMs() - heldMessage.sinceMonotonicMs;
-    this.#options.record({ kind, faultId, fault, held: heldMessage, heldMs }, cause);
+    if (isOfCluster(fault)) this.#options.record({ kind, faultId, fault, held: heldMessage, heldMs }, cause);
   }
 
   async #apply(changed: readonly Fault[]): Promise<void> {

@@ -81,11 +81,11 @@ type Effect<K extends LocalFaultKind> = (
  * faults are handled in link-conditions.ts.
  */
 const effects: { readonly [K in LocalFaultKind]: Effect<K> } = {
-  hold: (faults, { peer, clientId, message, api }, { id }) => {
+  hold: (faults, { peer, clientId, message, api, sockets }, { id }) => {
     const apiKey = findApiByName(api)?.key;
-    return apiKey === undefined
-      ? faults
-      : { ...faults, holds: [...faults.holds, { holdId: id, peer, clientId, message, apiKey }] };
+    if (apiKey === undefined) return faults;
+    const added = { holdId: id, peer, clientId, message, apiKey, ...(sockets && { sockets }) };
+    return { ...faults, holds: [...faults.holds, added] };
   },
   error: (faults, { api, code, topic = null, clientId = null, count = null, fail }, { id, failedRequests = 0 }) => {
     const [apiKey, errorCode] = [findApiByName(api)?.key, findErrorCode(code)];

@@ -15,6 +15,9 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 export const nonClassicGroupTypes = ['consumer', 'share', 'streams'] as const;
 export type NonClassicGroupType = (typeof nonClassicGroupTypes)[number];
 
+/** The epoch with which a static member leaves temporarily. */
+const awayEpoch = -2;
+
 type DescribeGroupResult = { readonly errorCode: number; readonly detail: GroupDetail };
 type GroupDescriber = (
   client: ClusterClient,
@@ -26,7 +29,11 @@ const describers: Readonly<Record<NonClassicGroupType, GroupDescriber>> = {
   async consumer(client, coordinator, groupIds) {
     const { groups } = await client.send(coordinator, consumerGroupDescribeApi, { groupIds });
     return groups.map(({ errorCode, groupId, groupState: state, assignorName: protocol, members: each }) => {
-      const members = each.map((member) => ({ ...toMemberDetail(member), instanceId: member.instanceId }));
+      const members = each.map((member) => ({
+        ...toMemberDetail(member),
+        instanceId: member.instanceId,
+        ...(member.memberEpoch === awayEpoch && { isAway: true as const }),
+      }));
       const type = 'consumer';
       return { errorCode, detail: { groupId, type, state, protocolType: type, protocol, coordinator, members } };
     });

@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import type { DeclaredServiceView } from '../../contract/service-views.ts';
+import type { SocketPattern } from '../../core/faults/faults.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { PersistedList, type PersistedListLocation } from '../persisted-list.ts';
 import type { KnownProcess } from './senders.ts';
@@ -14,6 +15,7 @@ export type InstanceAddress = { readonly bootstrap: string; readonly secured: st
 export type AddressBook = {
   assign(instanceIds: readonly string[]): Promise<void>;
   addressOf(instanceId: string): InstanceAddress;
+  listPorts(instanceId: string, brokerId: number): readonly number[];
   findInstance(brokerId: number, port: number): string | undefined;
 };
 
@@ -99,6 +101,28 @@ export class DeclaredServices {
   /** Returns the instance whose address includes a port of a broker. */
   findByPort(brokerId: number, port: number): DeclaredInstance | undefined {
     return this.#instances.get(this.#options.addresses.findInstance(brokerId, port) ?? '');
+  }
+
+  /** Returns the open connections of an instance to a broker. Its own port also covers those that it opens later. */
+  listSockets(name: string, instance: number, brokerId: number): SocketPattern[] {
+    const { directory, addresses } = this.#options;
+    const id = instanceIdOf(name, instance);
+    const launch = this.#instances.get(id)?.launch ?? null;
+    const open = (isRunning(launch) ? directory.listConnectionsOf(launch) : []).flatMap(({ socket }) =>
+      socket?.brokerId === brokerId ? { serverPort: socket.serverPort, clientPort: socket.clientPort } : [],
+    );
+    return [...addresses.listPorts(id, brokerId).map((serverPort) => ({ serverPort })), ...open];
+  }
+
+  hasConnected(name: string, instance: number): boolean {
+    const launch = this.#instances.get(instanceIdOf(name, instance))?.launch ?? null;
+    return isRunning(launch) && launch.clients.size > 0;
+  }
+
+  /** Returns null unless a member of a group belongs to the latest launch of an instance. */
+  findMember(name: string, instance: number, memberId: string): { readonly sessionTimeoutMs?: number } | null {
+    const client = this.#options.directory.findMemberClient(memberId);
+    return client?.process === this.#instances.get(instanceIdOf(name, instance))?.launch ? client : null;
   }
 
   listRunningLaunches(): readonly KnownProcess[] {

@@ -62,6 +62,7 @@ export class ProcessResolver {
     const { clock, directory, declared, onChange } = this.#options;
     const { socketId, clientId, listenerName, clientAddress, clientPort, serverPort } = report;
     const connection = directory.open(brokerId, socketId, clientId, clock.monotonicMs());
+    connection.socket = { brokerId, serverPort, clientPort };
     const instance = declared?.findByPort(brokerId, serverPort);
     if (instance?.launch?.exitedMs === null) {
       directory.setLaunch(connection, instance.launch);

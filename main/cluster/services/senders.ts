@@ -35,6 +35,8 @@ export type ProcessClient = Usage & {
   readonly clientId: string;
   software: ServiceClient['software'];
   openConnections: number;
+  /** The session timeout with which it last joined a classic group. */
+  sessionTimeoutMs?: number;
   /** The name of its service, which can change as more of the process's work is observed. */
   service: string;
 };
@@ -58,6 +60,8 @@ export type KnownConnection = Usage & {
   wasMissing?: boolean;
   software: ServiceClient['software'];
   isOpen: boolean;
+  socket?: { readonly brokerId: number; readonly serverPort: number; readonly clientPort: number };
+  sessionTimeoutMs?: number;
 };
 
 export const findProcessClient = ({ origin }: Sender): ProcessClient | null =>

@@ -105,6 +105,7 @@ export class ServiceDirectory {
       const connection = this.#open.get(key);
       if (connection === undefined) continue;
       connection.software = change.software;
+      if (change.sessionTimeoutMs !== undefined) connection.sessionTimeoutMs = change.sessionTimeoutMs;
       for (const name of usageNames) for (const each of change[name]) connection[name].add(each);
       for (const acks of change.acks) connection.acks.add(acks);
       if (change.memberId !== null) setBounded(this.#memberConnections, change.memberId, connection, membersMax);
@@ -176,10 +177,18 @@ export class ServiceDirectory {
     if (sender.origin === 'unresolved' && isConnection(sender)) this.#attach(sender, client);
   }
 
+  findMemberClient(memberId: string): ProcessClient | null {
+    const connection = this.#memberConnections.get(memberId);
+    return connection === undefined ? null : findProcessClient(connection);
+  }
+
+  listConnectionsOf(process: KnownProcess): KnownConnection[] {
+    return [...this.#open.values()].filter((each) => findProcessClient(each)?.process === process);
+  }
+
   /** Returns the service of a group's member, or nothing if its process is unknown. */
   identifyMember(memberId: string): MemberService {
-    const connection = this.#memberConnections.get(memberId);
-    const client = connection === undefined ? null : findProcessClient(connection);
+    const client = this.findMemberClient(memberId);
     if (client === null) return {};
     const { exitedMs } = client.process;
     return { ...serviceField(client), ...(exitedMs !== null && { exitedMs }) };
@@ -187,8 +196,7 @@ export class ServiceDirectory {
 
   /** Whether a member's process is known to be gone. A child may have inherited its sockets, so those must be closed. */
   isMemberGone(memberId: string): boolean {
-    const connection = this.#memberConnections.get(memberId);
-    const process = connection === undefined ? undefined : findProcessClient(connection)?.process;
+    const process = this.findMemberClient(memberId)?.process;
     return process !== undefined && process.exitedMs !== null && process.openConnections === 0;
   }
 
@@ -348,6 +356,7 @@ export class ServiceDirectory {
       usageNames.reduce((sum, name) => sum + origin[name].size, origin.acks.size + Number(origin.software !== null));
     const before = countFacts();
     origin.software ??= software;
+    if (connection.sessionTimeoutMs !== undefined) origin.sessionTimeoutMs = connection.sessionTimeoutMs;
     for (const name of usageNames) for (const each of connection[name]) origin[name].add(each);
     for (const acks of connection.acks) origin.acks.add(acks);
     this.#isOutdated ||= countFacts() > before;

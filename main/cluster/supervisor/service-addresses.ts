@@ -95,6 +95,10 @@ export class ServiceAddresses implements AddressBook {
     };
   }
 
+  listPorts(instanceId: string, brokerId: number): readonly number[] {
+    return this.#addresses.flatMap((each) => (each.instanceId === instanceId ? (each.ports[brokerId] ?? []) : []));
+  }
+
   findInstance(brokerId: number, port: number): string | undefined {
     return this.#addresses.find(({ ports }) => ports[brokerId] === port)?.instanceId;
   }

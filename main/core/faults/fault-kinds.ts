@@ -11,7 +11,7 @@ import type {
   FaultTarget,
 } from './faults.ts';
 
-type FaultParameters<F extends Fault> = Omit<F, 'kind' | keyof FaultTarget>;
+type FaultParameters<F extends Fault> = Omit<F, 'kind' | 'sockets' | keyof FaultTarget>;
 
 type ParameterBase<T> = {
   /** The command-line option, without leading dashes. */

@@ -36,7 +36,12 @@ export type MessageHold = {
   readonly api: string;
   readonly message: MessagePart;
   readonly forMs: number;
+  /** Limits the fault to the connections of one service. Only a drill of the services sets it. */
+  readonly sockets?: readonly SocketPattern[];
 };
+
+/** Without a client's port, it matches every connection to the broker's port. */
+export type SocketPattern = { readonly serverPort: number; readonly clientPort?: number };
 
 /** A fault that makes a broker return an error code for client requests to one Kafka API. */
 export type ErrorResponseFault = {

@@ -4,6 +4,7 @@
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.ts';
 import { describeGroup } from '../../cluster/groups/group-description.ts';
+import type { GroupDetail } from '../../contract/group-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { leaveGroupApi } from '../../wire/protocol/messages/leave-group.ts';
@@ -35,20 +36,22 @@ export async function removeGroupMembers(
   groupIds: readonly string[],
 ): Promise<void> {
   const coordinators = new GroupCoordinatorClient(client, clock);
-  for (const groupId of groupIds) {
-    const { type, members, coordinator } = await describeGroup(client, coordinators, groupId);
-    if (members.length === 0) continue;
-    if (type === 'classic') {
-      const leavers = members.map(({ memberId, instanceId }) => ({ memberId, groupInstanceId: instanceId }));
-      await client.send(coordinator, leaveGroupApi, { groupId, members: leavers });
-      continue;
-    }
-    for (const { memberId } of members) {
-      const leave = { groupId, memberId, memberEpoch: leaveEpoch };
-      if (type === 'share') await client.send(coordinator, shareGroupHeartbeatApi, leave);
-      else if (type === 'streams') await client.send(coordinator, streamsGroupHeartbeatApi, leave);
-      else await client.send(coordinator, consumerGroupHeartbeatApi, leave);
-    }
+  for (const groupId of groupIds) await removeMembers(client, await describeGroup(client, coordinators, groupId));
+}
+
+export async function removeMembers(client: ClusterClient, group: GroupDetail): Promise<void> {
+  const { groupId, type, members, coordinator } = group;
+  if (members.length === 0) return;
+  if (type === 'classic') {
+    const leavers = members.map(({ memberId, instanceId }) => ({ memberId, groupInstanceId: instanceId }));
+    await client.send(coordinator, leaveGroupApi, { groupId, members: leavers });
+    return;
+  }
+  for (const { memberId } of members) {
+    const leave = { groupId, memberId, memberEpoch: leaveEpoch };
+    if (type === 'share') await client.send(coordinator, shareGroupHeartbeatApi, leave);
+    else if (type === 'streams') await client.send(coordinator, streamsGroupHeartbeatApi, leave);
+    else await client.send(coordinator, consumerGroupHeartbeatApi, leave);
   }
 }
 

@@ -4,21 +4,16 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets } from '../../cluster/client/partition-leaders.ts';
-import { compileValueExpression, type FilterVariables } from '../../records/io/filter-expression.ts';
 import { RecordReader } from '../../records/io/record-reader.ts';
-import { RecordDecoder } from '../../records/io/record-decoder.ts';
-import { SearchableRecord } from '../../records/io/record-scope.ts';
 import { SchemaCache, type SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import type { RawRecordView, PartitionOffset } from '../../contract/endpoints/records.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
-import { JsonNumber } from '../../serde/json/json-tree.ts';
-import { DecimalValue } from '../../serde/schemas/typed-values.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { listPossibleIds } from '../common/possible-ids.ts';
 import type { HelperCommandRunner } from './helper-command-runner.ts';
 import type { ProgramPlan } from './program-plan.ts';
+import { listPrintedIds, RecordIds, toPlainId } from './record-ids.ts';
 
 export type ProgramOutputRecord = {
   /** The output topic, or null if the output went to a system other than Kafka, such as a database. */
@@ -95,8 +90,7 @@ export class ProgramOutputCollector {
   /** The topics to read: the configured output topics, plus any added with `watch`. */
   readonly #topics: Set<string>;
   readonly #reader: RecordReader;
-  readonly #schemas: SchemaCache;
-  readonly #idOf: (scope: FilterVariables) => unknown;
+  readonly #ids: RecordIds;
   readonly #positions = new Map<string, readonly PartitionOffset[]>();
   readonly #ignoredTopics = new Set<string>();
   #lastPoll: Promise<void> = Promise.resolve();
@@ -114,8 +108,7 @@ export class ProgramOutputCollector {
     this.#options = options;
     this.#topics = new Set(plan.outputs);
     this.#reader = new RecordReader(client, clock);
-    this.#schemas = new SchemaCache(registry, clock);
-    this.#idOf = compileValueExpression(plan.match ?? 'key');
+    this.#ids = new RecordIds(plan.match ?? 'key', new SchemaCache(registry, clock));
   }
 
   /**
@@ -206,12 +199,12 @@ export class ProgramOutputCollector {
     }
     const response = await this.#reader.read({ ...readOptions, topic, positions });
     const seenMs = clock.wallMs();
-    const decoder = await this.#decoderFor(topic, response.messages);
+    const readIds = await this.#ids.prepare(topic, response.messages.map(storedRecordOf));
     if (this.#ignoredTopics.has(topic)) return;
     this.#positions.set(topic, response.positions);
     for (const message of response.messages) {
       const { partition, offset, timestamp, batch } = message;
-      const texts = this.#idsIn(new SearchableRecord(partition, storedRecordOf(message), decoder));
+      const texts = readIds(partition, storedRecordOf(message));
       const matched = texts.flatMap((text) => this.#findId(text) ?? []);
       const ids = matched.length > 0 ? matched : [this.#searchId(message) ?? []].flat();
       if (isOutput && matched.length === 0) {
@@ -227,44 +220,9 @@ export class ProgramOutputCollector {
     }
   }
 
-  /**
-   * Returns a decoder that has the schemas of these messages. Throws if a schema lookup fails, so that the next poll
-   * reads the messages again instead of skipping them undecoded.
-   */
-  async #decoderFor(topic: string, messages: readonly RawRecordView[]): Promise<RecordDecoder> {
-    const table = this.#schemas.tableFor(topic);
-    const decoder = new RecordDecoder(topic, undefined, table);
-    const records = messages.map(storedRecordOf);
-    for (let missing = decoder.missingSchemas(records); missing !== null; missing = decoder.missingSchemas(records)) {
-      await this.#schemas.resolve(topic, table, missing);
-    }
-    for (const lookup of [...table.key.known.values(), ...table.value.known.values()]) {
-      if (lookup.status === 'failed') throw new Error(lookup.reason);
-    }
-    return decoder;
-  }
-
-  /**
-   * Resolves `text` to the id of an input record. Numbers are also matched by value, because a program may store the id
-   * 42 as a decimal or a float and return `42.00` or `4.2E1`.
-   */
   #findId(text: string): string | null {
     const { findId } = this.#options;
-    const plain = String(Number(text));
-    return findId(text) ?? (compareDecimalStrings(text, plain) === 0 ? findId(plain) : null);
-  }
-
-  /** A result that covers several records, such as a batch, has a list of ids. */
-  #idsIn(scope: FilterVariables): readonly string[] {
-    try {
-      return [this.#idOf(scope)].flat().flatMap((id) => {
-        if (id instanceof JsonNumber) return [id.text];
-        return ['string', 'number', 'bigint'].includes(typeof id) || id instanceof DecimalValue ? [String(id)] : [];
-      });
-    } catch {
-      // The user's expression for extracting the id (`plan.match`) failed, so treat the record as having no id.
-      return [];
-    }
+    return findId(text) ?? findId(toPlainId(text));
   }
 
   /**
@@ -316,7 +274,7 @@ export class ProgramOutputCollector {
     if (plan.check === null) return [];
     const { lines, failure, isMissing } = await commands.run(plan.check, checkMsMax);
     this.checkFailure = failure;
-    if (failure === null) return lines.flatMap((line) => line.split(/[\s,]+/).filter((word) => word !== ''));
+    if (failure === null) return listPrintedIds(lines);
     if (isMissing || this.#hasCheckResults) throw new Error(`the check command failed with ${failure}`);
     return [];
   }

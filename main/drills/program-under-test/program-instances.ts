@@ -199,6 +199,16 @@ export class ProgramInstances {
     return isKilled ? 'killed' : 'stopped';
   }
 
+  /** Sends SIGKILL to one instance, which is not restarted. Resolves when its processes have exited. */
+  async killInstance(number: number): Promise<'killed'> {
+    for (const instance of this.#all.filter((each) => each.number === number && !each.hasExited)) {
+      instance.isUnwanted = true;
+      instance.program.signal('SIGKILL');
+      await instance.exited;
+    }
+    return 'killed';
+  }
+
   /** Sends SIGKILL to all processes and resolves when they have exited. */
   async kill(): Promise<void> {
     this.#kills += 1;

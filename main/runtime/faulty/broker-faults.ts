@@ -2,7 +2,7 @@
 // are translated into this per-broker form by main/cluster/faults/. The supervisor sends the broker the complete set
 // whenever it changes.
 
-import type { DiskOperation, FaultPeer, MessagePart } from '../../core/faults/faults.ts';
+import type { DiskOperation, FaultPeer, MessagePart, SocketPattern } from '../../core/faults/faults.ts';
 import type { LinkCondition, LinkEnd } from '../../core/faults/link-conditions.ts';
 
 /**
@@ -48,6 +48,8 @@ export type BrokerMessageHoldFault = {
   readonly clientId: string | null;
   readonly apiKey: number;
   readonly message: MessagePart;
+  /** If this is set, the fault matches only these connections. */
+  readonly sockets?: readonly SocketPattern[];
 };
 
 /**

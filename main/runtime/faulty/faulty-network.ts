@@ -82,7 +82,7 @@ export class FaultyNetwork implements Network {
     };
     const accept = (connection: Connection): void => {
       const faulty = new FaultyConnection(clock, connection, selectLink);
-      onConnection(gate === undefined ? faulty : new InterceptingConnection(faulty, gate));
+      onConnection(gate === undefined ? faulty : new InterceptingConnection(faulty, gate, options.port));
     };
     return options.port === controllerPort ? base.listen(options, accept) : this.#listenUnlessRefused(options, accept);
   }

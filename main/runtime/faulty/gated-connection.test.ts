@@ -31,7 +31,7 @@ beforeEach(async () => {
     onSenderClosed: (holdId) => abandoned.push(holdId),
   });
   listener = await nodeNetwork().listen({ host, port: 0 }, (connection) =>
-    serve(new InterceptingConnection(connection, gate)),
+    serve(new InterceptingConnection(connection, gate, 9092)),
   );
 });
 

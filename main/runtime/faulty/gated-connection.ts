@@ -5,7 +5,7 @@
 import type { Connection, ConnectionCallbacks } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { FrameBoundaryTracker, parseRequestHeader, type RequestHeaderFields } from './frame-boundaries.ts';
-import type { HeldMessageControls, MessageInterceptor } from './message-gate.ts';
+import type { HeldMessageControls, MessageInterceptor, SocketPorts } from './message-gate.ts';
 
 /** While a request is held, the socket is paused once this many bytes are queued. */
 const unreadBytesMax = 8 * 1024 * 1024;
@@ -23,6 +23,7 @@ export class InterceptingConnection implements Connection {
   readonly remotePort: number;
   readonly #base: Connection;
   readonly #interceptor: MessageInterceptor;
+  readonly #socket: SocketPorts;
   readonly #frameBoundaries = new FrameBoundaryTracker();
   #receivers: ConnectionCallbacks | null = null;
   /**
@@ -47,7 +48,8 @@ export class InterceptingConnection implements Connection {
    */
   #closed: { readonly reason: Error | null } | null = null;
 
-  constructor(base: Connection, gate: MessageInterceptor) {
+  constructor(base: Connection, gate: MessageInterceptor, serverPort: number) {
+    this.#socket = { serverPort, clientPort: base.remotePort };
     this.#base = base;
     this.#interceptor = gate;
     this.remoteAddress = base.remoteAddress;
@@ -149,12 +151,12 @@ export class InterceptingConnection implements Connection {
     if (request === null) return false;
     // The header is incomplete, so wait for more data.
     if (request === 'more') return true;
-    if (this.#interceptor.shouldIntercept(request, 'answer'))
+    if (this.#interceptor.shouldIntercept(request, 'answer', this.#socket))
       this.#awaitedRequests = [...this.#awaitedRequests.slice(1 - awaitedRequestsMax), request];
     const frameBytes = bytes.readUInt32BE(from);
     const frame = bytes.subarray(from + prefixBytes, from + prefixBytes + frameBytes);
     const holder: HeldMessageControls = { release: () => this.#releaseRequest(), drop: () => this.#destroyIfHolding() };
-    this.#heldRequest = this.#interceptor.intercept(request, 'request', { frame, frameBytes, holder });
+    this.#heldRequest = this.#interceptor.intercept(request, 'request', this.#socket, { frame, frameBytes, holder });
     return this.#heldRequest !== null;
   }
 
@@ -189,7 +191,11 @@ export class InterceptingConnection implements Connection {
           release: () => this.#releaseResponse(),
           drop: () => this.#destroyIfHolding(),
         };
-        this.#heldResponse = this.#interceptor.intercept(request, 'answer', { frame, frameBytes, holder });
+        this.#heldResponse = this.#interceptor.intercept(request, 'answer', this.#socket, {
+          frame,
+          frameBytes,
+          holder,
+        });
         if (this.#heldResponse !== null) return index;
       }
       for (let left = prefixBytes + frameBytes; left > 0 && index < chunks.length; index++) {

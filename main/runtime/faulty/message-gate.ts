@@ -1,7 +1,7 @@
 // Applies `hold` faults across all connections that a broker has accepted. Each fault intercepts one message, and holds
 // it until the fault is removed or the message is dropped.
 
-import type { MessagePart } from '../../core/faults/faults.ts';
+import type { MessagePart, SocketPattern } from '../../core/faults/faults.ts';
 import { matchesFaultPeer, type LinkEnd } from '../../core/faults/link-conditions.ts';
 import type { BrokerMessageHoldFault } from './broker-faults.ts';
 import type { RequestHeaderFields } from './frame-boundaries.ts';
@@ -30,6 +30,11 @@ export type MessageInterceptorOptions = {
    */
   readonly onSenderClosed: (holdId: string) => void;
 };
+
+export type SocketPorts = Required<SocketPattern>;
+
+const matchesSocket = ({ serverPort, clientPort }: SocketPattern, socket: SocketPorts): boolean =>
+  serverPort === socket.serverPort && (clientPort ?? socket.clientPort) === socket.clientPort;
 
 /** Releases or drops a message that a connection is holding. */
 export type HeldMessageControls = { release(): void; drop(): void };
@@ -69,8 +74,8 @@ export class MessageInterceptor {
   /**
    * Whether an active fault would intercept the message. `message` selects either the request itself or its response.
    */
-  shouldIntercept(request: RequestHeaderFields, message: MessagePart): boolean {
-    return this.#holdFor(request, message) !== null;
+  shouldIntercept(request: RequestHeaderFields, message: MessagePart, socket: SocketPorts): boolean {
+    return this.#holdFor(request, message, socket) !== null;
   }
 
   /**
@@ -80,13 +85,14 @@ export class MessageInterceptor {
   intercept(
     request: RequestHeaderFields,
     message: MessagePart,
+    socket: SocketPorts,
     {
       frame,
       frameBytes,
       holder,
     }: Pick<InterceptedMessage, 'frame' | 'frameBytes'> & { readonly holder: HeldMessageControls },
   ): string | null {
-    const hold = this.#holdFor(request, message);
+    const hold = this.#holdFor(request, message, socket);
     if (hold === null) return null;
     const { holdId } = hold;
     this.#holders.set(holdId, holder);
@@ -100,7 +106,7 @@ export class MessageInterceptor {
     this.#options.onSenderClosed(holdId);
   }
 
-  #holdFor(request: RequestHeaderFields, message: MessagePart): BrokerMessageHoldFault | null {
+  #holdFor(request: RequestHeaderFields, message: MessagePart, socket: SocketPorts): BrokerMessageHoldFault | null {
     if (!this.#isWaiting) return null;
     const { apiKey, clientId } = request;
     const from = this.#options.senderOf(clientId);
@@ -112,6 +118,7 @@ export class MessageInterceptor {
         each.message === message &&
         (each.clientId === null ? from !== null : names.includes(each.clientId)) &&
         (from === null || matchesFaultPeer(each.peer, from)) &&
+        (each.sockets?.some((pattern) => matchesSocket(pattern, socket)) ?? true) &&
         !this.#holders.has(each.holdId),
     );
     return found ?? null;

@@ -2,70 +2,11 @@
 // at that point.
 
 import type { ProbeMoment } from '../../../contract/probe-views.ts';
-import type { ActiveFault, Fault, MessagePart } from '../../../core/faults/faults.ts';
+import type { ActiveFault, Fault } from '../../../core/faults/faults.ts';
 import type { Condition } from '../program-context.ts';
 import type { ProgramUnderTest } from '../program-under-test.ts';
+import { buildHoldFault, type BrokerFaultSet } from './broker-fault-set.ts';
 import { followsAppend } from './survivable-errors.ts';
-
-/**
- * The time after which the supervisor releases a held message. This is only a safety net, because the test releases the
- * message explicitly. It is long so that it does not expire while a slow program is starting.
- */
-const holdMsMax = 600_000;
-const pollIntervalMs = 3;
-
-/**
- * A group of injected faults that are ended together. Typically the same fault is added to every running broker,
- * because the tested program may send a request to any of them.
- */
-export class BrokerFaultSet {
-  readonly #program: ProgramUnderTest;
-  readonly #ids = new Set<string>();
-
-  constructor(program: ProgramUnderTest) {
-    this.#program = program;
-  }
-
-  async addToAll(faultFor: (brokerId: number) => Fault, exceptId: number | null = null): Promise<void> {
-    const brokers = this.#program.world
-      .view()
-      .brokers.filter(({ id, process }) => process === 'running' && id !== exceptId);
-    await Promise.all(brokers.map(({ id }) => this.add(faultFor(id))));
-  }
-
-  async add(fault: Fault): Promise<void> {
-    this.#ids.add((await this.#program.world.control.addFault(fault)).id);
-  }
-
-  get active(): readonly ActiveFault[] {
-    return this.#program.world.control.listFaults().filter(({ id }) => this.#ids.has(id));
-  }
-
-  /**
-   * Whether any of the faults is no longer active. For example, an error fault ends once it has failed the configured
-   * number of requests.
-   */
-  get hasEnded(): boolean {
-    return this.active.length < this.#ids.size;
-  }
-
-  /**
-   * Clears every fault in this set except `keptId`. If a fault has intercepted a request or response, `messages`
-   * decides whether that message is delivered or dropped.
-   */
-  async end(messages: 'deliver' | 'drop', keptId: string | null = null): Promise<void> {
-    const { control } = this.#program.world;
-    const endOne = async ({ id, held }: ActiveFault): Promise<void> => {
-      try {
-        await (messages === 'drop' && held !== undefined ? control.dropMessage(id) : control.clearFault(id));
-      } catch (error) {
-        // Ignore the error if the fault has ended by itself in the meantime.
-        if (this.active.some((each) => each.id === id)) throw error;
-      }
-    };
-    await Promise.all(this.active.filter(({ id }) => id !== keptId).map(endOne));
-  }
-}
 
 /**
  * Adds a fault to every running broker. The fault targets one of the program's requests. Set `isAtStart` to target a
@@ -104,31 +45,17 @@ export async function holdNextMessage(
 ): Promise<ActiveFault | null> {
   const message = when === 'before' ? 'request' : 'answer';
   await addRequestFaults(program, holds, isAtStart, (brokerId) => buildHoldFault(brokerId, api, message));
-  const find = (): ActiveFault | null => holds.active.find(({ held }) => held !== undefined) ?? null;
-  const stopWatching = disturbance === 'kill' && when === 'after' ? killOnceHeld(program, find) : null;
+  let isOver = false;
+  if (disturbance === 'kill' && when === 'after')
+    void holds
+      .untilCaught(program.world.runtime.clock, () => isOver)
+      .then(() => (isOver ? undefined : program.instances.kill()));
   try {
-    await awaitRequest(program, () => find() !== null, isAtStart);
+    await awaitRequest(program, () => holds.caught !== null, isAtStart);
   } finally {
-    stopWatching?.();
+    isOver = true;
   }
-  return find();
-}
-
-/**
- * Kills the program under test as soon as `find` reports that a broker has intercepted a response. Returns a function
- * that stops the polling.
- *
- * The kill must come within milliseconds. Otherwise a program that commits before writing its output would finish the
- * write, hiding the bug.
- */
-function killOnceHeld({ world, instances }: ProgramUnderTest, find: () => ActiveFault | null): () => void {
-  const { clock } = world.runtime;
-  const check = (): void => {
-    if (find() === null) timer = clock.at(clock.monotonicMs() + pollIntervalMs, check);
-    else void instances.kill();
-  };
-  let timer = clock.at(clock.monotonicMs(), check);
-  return () => timer.cancel();
+  return holds.caught;
 }
 
 /**
@@ -155,19 +82,10 @@ export async function keepHolding(
   isOver: Condition = () => false,
 ): Promise<void> {
   const { ended } = program.instances;
-  const renewed = new Set<string>();
   await program.pollUntil(async () => {
-    for (const { id, fault, held } of holds.active) {
-      if (held === undefined || renewed.has(id)) continue;
-      renewed.add(id);
-      await holds.add(fault);
-    }
+    await holds.renewHolds();
     return program.instances.ended > ended || isOver();
   }, holdMs);
-}
-
-export function buildHoldFault(brokerId: number, api: string, message: MessagePart): Fault {
-  return { kind: 'hold', brokerId, peer: 'clients', clientId: null, api, message, forMs: holdMsMax };
 }
 
 export function buildErrorFault(brokerId: number, api: string, code: string): Fault {

@@ -4,7 +4,8 @@
 import { isLogMomentKind } from '../../../contract/moment-kinds.ts';
 import { isKillBeforeWrite, type ProbeMoment } from '../../../contract/probe-views.ts';
 import type { ActiveFault } from '../../../core/faults/faults.ts';
-import { addRequestFaults, awaitRequest, BrokerFaultSet, buildErrorFault, holdNextMessage } from './held-requests.ts';
+import { BrokerFaultSet } from './broker-fault-set.ts';
+import { addRequestFaults, awaitRequest, buildErrorFault, holdNextMessage } from './held-requests.ts';
 import { killAfterCheckpoint, restartAfterKill } from './kill-after-checkpoint.ts';
 import { moveRoleAway } from './move-leaders.ts';
 import { malformedRecord, restartAfterPosition, writeAmongValidRecords } from './odd-record.ts';

@@ -12,7 +12,8 @@ import {
   type HoldRound,
 } from './checkpoint-evidence.ts';
 import { isBelow, type OffsetsByPartition } from '../requests/fetch-positions.ts';
-import { BrokerFaultSet, holdNextMessage, keepHolding } from './held-requests.ts';
+import { BrokerFaultSet } from './broker-fault-set.ts';
+import { holdNextMessage, keepHolding } from './held-requests.ts';
 import { inputPartitionName, type InputRecord } from '../input/input-record-feed.ts';
 import type { ProgramUnderTest } from '../program-under-test.ts';
 

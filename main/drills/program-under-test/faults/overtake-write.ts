@@ -1,7 +1,8 @@
 // Holds back a program's writes before it is killed, so that the kill does not have to hit a race by chance.
 
 import type { ActiveFault } from '../../../core/faults/faults.ts';
-import { keepHolding, type BrokerFaultSet } from './held-requests.ts';
+import type { BrokerFaultSet } from './broker-fault-set.ts';
+import { keepHolding } from './held-requests.ts';
 import { autoCommitDelayThresholdMs } from '../program-timeouts.ts';
 import type { ProgramUnderTest } from '../program-under-test.ts';
 

@@ -3,7 +3,8 @@
 import { hasTrait } from '../../../contract/moment-kinds.ts';
 import type { ProbeMoment, RecoveryFault } from '../../../contract/probe-views.ts';
 import { pause } from '../../../runtime/pause.ts';
-import { BrokerFaultSet, buildErrorFault, buildHoldFault } from './held-requests.ts';
+import { BrokerFaultSet, buildHoldFault } from './broker-fault-set.ts';
+import { buildErrorFault } from './held-requests.ts';
 import type { ProgramUnderTest } from '../program-under-test.ts';
 import { followsRemoval } from './survivable-errors.ts';
 
