@@ -7,11 +7,37 @@ import type { ProducerOutcome } from './producer-fix.ts';
 import type { ComparisonObstacle, InputComparison } from './unanswered-inputs.ts';
 import type { Wait } from './waits.ts';
 
+export const brokerFailureKinds = ['restart', 'crash', 'cut', 'freeze', 'rack'] as const;
+/** A `kill` is the crash of a service. */
+export const restartKinds = ['deploy', 'kill'] as const;
 /** The kinds of failure, in the order in which they run. */
-export const failureKinds = ['restart', 'crash', 'cut', 'freeze', 'rack'] as const;
-export type FailureKind = (typeof failureKinds)[number];
+export const failureKinds = [...brokerFailureKinds, ...restartKinds] as const;
+export type BrokerFailureKind = (typeof brokerFailureKinds)[number];
+export type RestartKind = (typeof restartKinds)[number];
+export type FailureKind = BrokerFailureKind | RestartKind;
 
-export type PlannedFailure = { readonly kind: FailureKind; readonly brokerIds: readonly number[] };
+export type BrokerFailure = { readonly kind: BrokerFailureKind; readonly brokerIds: readonly number[] };
+
+/** Restarts several services at the same time, of which none feeds another. */
+export type Restart = {
+  readonly kind: RestartKind;
+  readonly serviceNames: readonly string[];
+  /** A kill comes while the writes of a service are outstanding, or directly after its commit. */
+  readonly aim?: 'writes' | 'commit';
+};
+
+/** The target of a failure is either brokers or services. */
+export type PlannedFailure = BrokerFailure | Restart;
+
+export const isRestartKind = (kind: FailureKind): kind is RestartKind => kind === 'deploy' || kind === 'kill';
+export const isRestart = (failure: PlannedFailure): failure is Restart => isRestartKind(failure.kind);
+
+/** Returns only the plan of a failure. A restart can be narrowed to some of its services. */
+export function toPlannedFailure(failure: PlannedFailure, names?: readonly string[]): PlannedFailure {
+  if (!isRestart(failure)) return { kind: failure.kind, brokerIds: failure.brokerIds };
+  const serviceNames = failure.serviceNames.filter((name) => names?.includes(name) ?? true);
+  return { kind: failure.kind, serviceNames, ...(failure.aim && { aim: failure.aim }) };
+}
 
 /** The writes of a service to one topic, with the verdict that the Producers screen gives them. */
 export type DrilledProducer = {
@@ -62,6 +88,8 @@ export type DrilledService = {
   /** Set if it only reads without a group, so that the brokers cannot show whether it continued. */
   readonly isUnobservable: boolean;
   readonly producers: readonly DrilledProducer[];
+  /** Set if its results are the ids that its `check` command prints. */
+  readonly hasCheck?: true;
   /** Null if its inputs have not been compared with its results. */
   readonly inputs: InputComparison | null;
   /** The reason why `inputs` is null. Absent if the service reads nothing, or if no comparison has been tried. */
@@ -72,6 +100,16 @@ export type DrilledService = {
 
 /** The way in which a service did not come back: its process ended, or it stopped reading or writing. */
 export type Absence = 'ended' | 'reads' | 'writes';
+
+/** The session of a member that was still in its group after its process had exited. The drill ends it at once. */
+export type LeftoverSession = {
+  /** Its partitions would have waited for about this long. */
+  readonly timeoutMs: number;
+  /** Whether the timeout is the member's own, and not Kafka's default. */
+  readonly isOwnTimeout: boolean;
+  /** Set for Kafka Streams, which does not leave its group when it closes. */
+  readonly isByDesign?: true;
+};
 
 /** The figures of one service in the results of one failure. A figure that does not apply to the service is null. */
 export type ServiceEffect = {
@@ -97,16 +135,20 @@ export type ServiceEffect = {
   readonly abandonedPartitions?: readonly string[];
   /** The measured advice for a long wait at a replaced leader, as complete sentences. */
   readonly waitAdvice: string | null;
+  readonly session?: LeftoverSession;
+  /** Set if it had to be killed in a deploy, this long after SIGTERM. */
+  readonly killedAfterMs?: number;
 };
 
 export type DrilledFailure = PlannedFailure & {
-  /** The runs of its results. The first one has the failure itself. */
+  /** The runs of its results. The first one has the failure itself. A restart has none. */
   readonly runIds: readonly string[];
   /**
    * The figures of an `interrupted` failure are lower bounds. Highwater's own observations had a gap in an `unobserved`
    * one, which therefore has counts of records, but neither pauses nor absences.
    */
   readonly state: 'running' | 'finished' | 'interrupted' | 'unobserved';
+  /** A restart has effects only on its own services. */
   readonly effects: readonly ServiceEffect[];
   /** The acknowledged records that were certainly lost, and that no service is known to have written. Absent if none were. */
   readonly unattributedLost?: number;
@@ -127,6 +169,8 @@ export type DrillCriteria = {
   readonly isUncheckedImplied?: true;
   /** The declared services that only make traffic, and are never judged. Absent if there are none. */
   readonly traffic?: readonly string[];
+  /** The services that Highwater runs, and that the drill may stop and kill. Absent if there are none. */
+  readonly restarted?: readonly string[];
 };
 
 /** The part of an earlier drill that a drill repeats: the failures in which these services failed or were undecided. */

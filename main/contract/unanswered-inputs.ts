@@ -13,6 +13,8 @@ export type UnansweredInputs = {
    * comparison by count cannot identify them.
    */
   readonly places: readonly InputPlace[];
+  /** Set if results are missing for the last inputs that the service had committed when the drill stopped it. */
+  readonly isAtExit?: true;
   /** Set if a comparison by count found more results than inputs. A further result can then hide a missing one. */
   readonly hasFurtherResults?: true;
   /** The further results that retries and inputs that were fetched again explain. Absent if there are none. */
@@ -43,7 +45,9 @@ export type InputComparison = {
  * - `irregular`: its inputs do not all have the same number of results while the brokers are healthy
  * - `tooLarge`: it has more records than a comparison covers
  * - `unreadable`: a log could not be read, or retention or compaction has removed results
+ * - `checkFails`, `checkHangs`, `checkMatchesNothing`: its `check` command gives no usable ids
  */
-export type ComparisonObstacle = 'noResults' | 'irregular' | 'tooLarge' | 'unreadable';
+export type ComparisonObstacle = 'noResults' | 'irregular' | 'tooLarge' | 'unreadable' | CheckObstacle;
+export type CheckObstacle = 'checkFails' | 'checkHangs' | 'checkMatchesNothing';
 
 export const inputPlacesMax = 1000;

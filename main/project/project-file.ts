@@ -159,6 +159,11 @@ const service = v.strictObject({
   traffic: setting(v.boolean(), 'Runs the service only during a drill or on request. It is never judged.'),
   restarts: setting(v.boolean(), 'Whether it is started again after it exits with an error. Default: true.'),
   stopTimeout: setting(durationSchema, 'The time between SIGTERM and SIGKILL, such as 10s. Default: 30s.'),
+  check: setting(
+    scalarOrObjectSchema(text, v.pipe(v.array(word), v.minLength(1))),
+    'A command that prints one id for each result outside Kafka, or none to leave the results unchecked in a drill.',
+  ),
+  match: setting(text, 'Where an input has the id that check prints, such as value.orderId. Default: key.'),
 });
 
 export const projectSchema = v.pipe(

@@ -35,6 +35,12 @@ export type ProjectTopic = FirstTopic & {
   readonly seed: FileSeedData | GeneratedSeedData | null;
 };
 
+export type ServiceCheck = {
+  readonly command: string | readonly string[];
+  /** The expression that gives the id of an input. */
+  readonly match: string;
+};
+
 export type ProjectService = {
   readonly name: string;
   /** Text for the shell, or a list of words. */
@@ -46,6 +52,8 @@ export type ProjectService = {
   readonly isTraffic: boolean;
   readonly restarts: boolean;
   readonly stopTimeoutMs: number;
+  /** The command that prints the id of each result, or 'none' if the results are left unchecked. */
+  readonly check?: ServiceCheck | 'none';
 };
 
 /** The location of a project file on disk. */

@@ -1,8 +1,13 @@
 // The parts of a cluster that a drill of the user's services needs.
 
+import type { ClusterClient } from '../cluster/client/cluster-client.ts';
+import type { DeclaredServices } from '../cluster/services/declared-services.ts';
 import type { DeclaredService } from '../contract/declared-services.ts';
 import type { FailureRun } from '../contract/failure-runs.ts';
 import type { ObservedProducer } from '../contract/observed-producers.ts';
+import type { FaultWorld } from '../drills/program-under-test/faults/broker-fault-set.ts';
+import type { CommandOutcome } from '../drills/program-under-test/helper-command-runner.ts';
+import type { ProjectService } from '../project/project.ts';
 import type { FailureControl, FailureRunner } from './failure-runner.ts';
 import type { InputComparer } from './inputs/input-comparer.ts';
 import type { CountReadable } from './readable-records.ts';
@@ -14,8 +19,32 @@ export type ClientConnections = {
   isMemberAt(memberId: string, brokerId: number): boolean;
 };
 
+export type InstanceEnding = 'stopped' | 'killed';
+
+/** A service that Highwater runs. */
+export type ServiceHandle = {
+  readonly definition: Pick<ProjectService, 'check' | 'stopTimeoutMs'>;
+  readonly view: Pick<DeclaredService, 'crashes' | 'restartWallMs'>;
+  readonly runningInstances: readonly number[];
+  /** Counts the requests to stop it, which include those of a restart, but not those of a drill. */
+  readonly stopCount: number;
+  /** Does nothing if the instance is not running. */
+  replace(instance: number, how: 'stop' | 'kill', whileDown: (ending: InstanceEnding) => Promise<void>): Promise<void>;
+  check(timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome>;
+};
+
+export type ServiceControl = {
+  /** False on Windows, which has no SIGTERM. */
+  readonly canDeploy: boolean;
+  readonly find: (name: string) => ServiceHandle | undefined;
+  readonly instances: Pick<DeclaredServices, 'listSockets' | 'hasConnected' | 'findMember'>;
+  readonly faults: FaultWorld['control'];
+};
+
 export type ServiceDrillEnvironment = Pick<FailureControl, 'clock' | 'view'> & {
   readonly runner: FailureRunner;
+  readonly services: ServiceControl;
+  readonly client: ClusterClient;
   readonly connections: ClientConnections;
   /** Whether the reports of a healthy broker are overdue, so that the view may be outdated. */
   readonly isViewBehind: () => boolean;

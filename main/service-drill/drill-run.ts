@@ -1,17 +1,28 @@
 // Runs one drill of the user's services: it waits for them, causes one failure after another, and notes what each cost.
 
-import type { DrilledProducer, Ending, PlannedFailure, ServiceDrill } from '../contract/service-drill.ts';
+import {
+  isRestart,
+  toPlannedFailure,
+  type DrilledProducer,
+  type Ending,
+  type PlannedFailure,
+  type ServiceDrill,
+} from '../contract/service-drill.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { aftermathMs, resumeMsMax } from '../core/clients/pauses.ts';
 import { errorMessage } from '../core/error-message.ts';
 import { pause } from '../runtime/pause.ts';
+import { BrokerTrial } from './broker-trial.ts';
 import { isClusterHealthy, isCountingFailure, listWeaknesses, listWeakTopics } from './cluster-fitness.ts';
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
 import type { ServiceDrillEnvironment } from './drill-environment.ts';
-import { FailureTrial } from './failure-trial.ts';
+import { isProvenByExits } from './inputs/judge-inputs.ts';
 import { activeMs, Coverage, planConfirmation } from './plan-failures.ts';
+import { planRepeatedRestart, planRestarts } from './restarts/plan-restarts.ts';
+import { RestartTrial } from './restarts/restart-trial.ts';
 import { ServiceComparisons } from './service-comparisons.ts';
 import { ServiceWatcher } from './service-watcher.ts';
+import type { Trial } from './trial.ts';
 import type { WatchedService } from './watched-service.ts';
 
 const pollMs = 400;
@@ -33,7 +44,8 @@ export class ServiceDrillRun {
   readonly #controller = new AbortController();
   readonly #startMs: number;
   readonly #producers = new Map<WatchedService, readonly DrilledProducer[]>();
-  readonly #trials: FailureTrial[] = [];
+  readonly #trials: Trial[] = [];
+  readonly #stopCounts = new Map<string, number>();
   #drill: ServiceDrill;
   /** The time of the latest view. The last comparison of inputs can take two minutes, in which no traffic is observed. */
   #observedMs = 0;
@@ -45,7 +57,7 @@ export class ServiceDrillRun {
     this.#drill = drill;
     this.#onChange = onChange;
     this.#watcher = new ServiceWatcher(environment.connections);
-    this.#comparisons = new ServiceComparisons(environment.createComparer(), this.#watcher, this.#controller.signal);
+    this.#comparisons = new ServiceComparisons(environment, this.#watcher, this.#controller.signal);
     this.#startMs = environment.clock.monotonicMs();
   }
 
@@ -65,7 +77,8 @@ export class ServiceDrillRun {
     } catch (error) {
       this.interrupt(`The drill failed: ${errorMessage(error)}.`);
     }
-    for (const trial of this.#trials) if (trial.isRunning) trial.end('interrupted', this.#coverage);
+    for (const trial of this.#trials) if (trial.isRunning) trial.end('interrupted');
+    await this.#comparisons.close();
     this.#update({ phase: 'over', upcoming: [] });
   }
 
@@ -89,9 +102,21 @@ export class ServiceDrillRun {
       this.#observedMs = this.#nowMs;
       this.#watcher.observe(view, this.#observedMs);
       for (const trial of this.#trials) trial.observe(view);
+      this.#comparisons.runChecks(this.#services);
+      this.#watchStops();
       if (isDone(view)) return true;
       if (this.#nowMs >= deadlineMs) return false;
       this.#update({});
+    }
+  }
+
+  /** An exit that the user has asked for says nothing about a service. */
+  #watchStops(): void {
+    for (const { name } of this.#services) {
+      const count = this.#environment.services.find(name)?.stopCount ?? 0;
+      if (this.#trials.length > 0 && count > (this.#stopCounts.get(name) ?? count))
+        this.interrupt(`${name} was stopped or restarted during the drill.`);
+      this.#stopCounts.set(name, count);
     }
   }
 
@@ -177,6 +202,7 @@ export class ServiceDrillRun {
     await this.#raiseWeakTopics();
     const weaknesses = listWeaknesses(readView(), listUsedTopics(running));
     if (weaknesses.length > 0) this.interrupt(weaknesses.join(' '));
+    this.#update({});
     const planned = this.#plan(running);
     const [next = null, ...upcoming] = planned.length > 0 ? planned : this.#planConfirmation();
     this.#drill = { ...this.#drill, upcoming };
@@ -193,19 +219,31 @@ export class ServiceDrillRun {
   }
 
   #plan(services: readonly WatchedService[]): readonly PlannedFailure[] {
-    const { repetition } = this.#drill;
-    if (repetition === undefined) return this.#coverage.plan(services, this.#environment.view(), this.#nowMs);
+    const { repetition, kinds } = this.#drill;
+    if (repetition === undefined) {
+      const active = services.filter(({ lastActiveMs }) => lastActiveMs > this.#nowMs - activeMs);
+      const describe = (service: WatchedService) => describeService(service, {});
+      return [
+        ...this.#coverage
+          .plan(services, this.#environment.view(), this.#nowMs)
+          .filter(({ kind }) => kinds.includes(kind)),
+        ...planRestarts(this.#drill, active.map(describe), this.#watcher.services.map(describe)),
+      ];
+    }
     if (services.every(({ hadTraffic }) => !hadTraffic)) return [];
     const finishedCount = this.#trials.filter(({ isFinished }) => isFinished).length;
-    return repetition.failures.slice(finishedCount).map(({ kind, brokerIds }) => ({ kind, brokerIds }));
+    return repetition.failures
+      .slice(finishedCount)
+      .map((each) => toPlannedFailure(each, this.#drill.criteria.restarted ?? []));
   }
 
   #planConfirmation(): readonly PlannedFailure[] {
-    const { unchecked } = this.#drill.criteria;
-    const checked = this.#services.filter(({ name }) => !unchecked.includes(name));
-    const comparisons = checked.map((service) => this.#comparisons.describe(service).inputs);
-    const planned = this.#trials.map((trial) => trial.planned);
-    const confirmations = planConfirmation(comparisons, planned, this.#confirmationCount);
+    const { criteria, services, failures } = this.#drill;
+    const checked = services.filter(({ name }) => !criteria.unchecked.includes(name));
+    const restarts = planRepeatedRestart(this.#drill, checked);
+    if (restarts.length > 0) return restarts;
+    const unproven = checked.map(({ inputs }) => inputs).filter((each) => !isProvenByExits(each?.failures ?? []));
+    const confirmations = planConfirmation(unproven, failures, this.#confirmationCount);
     this.#confirmationCount += confirmations.length;
     return confirmations;
   }
@@ -217,11 +255,14 @@ export class ServiceDrillRun {
     if (!this.#isInterrupted && (await this.#try(planned)).hasGap) this.interrupt(busyProblem);
   }
 
-  async #try(planned: PlannedFailure): Promise<FailureTrial> {
+  async #try(planned: PlannedFailure): Promise<Trial> {
     this.#comparisons.beginFailure(this.#trials.length);
     const isJudged = (service: WatchedService): boolean => this.#services.includes(service);
     const participants = { services: this.#watcher.services, isJudged };
-    const trial = new FailureTrial(this.#environment, planned, participants, this.#controller.signal);
+    const { signal } = this.#controller;
+    const trial = isRestart(planned)
+      ? new RestartTrial(this.#environment, planned, this.#services, signal)
+      : new BrokerTrial(this.#environment, planned, participants, signal);
     this.#trials.push(trial);
     await this.#watch(Infinity, () => {
       this.#drill = { ...this.#drill, phase: trial.repairMs === Infinity ? 'failing' : 'recovering' };
@@ -235,13 +276,14 @@ export class ServiceDrillRun {
     if (!this.#isInterrupted) await this.#environment.restoreLeaders();
     await this.#waitForRecovery(trial);
     if (trial.hasOtherFailure) this.interrupt('Another failure overlapped with one of the drill.');
-    trial.end(this.#isInterrupted ? 'interrupted' : trial.hasGap ? 'unobserved' : 'finished', this.#coverage);
+    trial.end(this.#isInterrupted ? 'interrupted' : trial.hasGap ? 'unobserved' : 'finished');
+    if (trial.isFinished && trial instanceof BrokerTrial) trial.addTo(this.#coverage);
     if (!this.#isInterrupted) await this.#rest(trial);
     return trial;
   }
 
   /** Waits for the counts of the failure and for the services, and blames those that did not come back. */
-  async #waitForRecovery(trial: FailureTrial): Promise<void> {
+  async #waitForRecovery(trial: Trial): Promise<void> {
     trial.noteRecovery();
     // A result stays open for two minutes while a service is missing, even if that has been known since an earlier failure.
     const expectsOpenResult = this.#trials.some(({ hasAbsence }) => hasAbsence);
@@ -261,13 +303,15 @@ export class ServiceDrillRun {
     for (const absence of missing.filter(({ isCertain }) => isCertain)) {
       // A stall that begins late in a failure, or in a partition with little traffic, is found only in the next one.
       const { earlierStopMs = -Infinity } = absence;
-      const earlier = this.#trials.findLast((each) => each.isFinished && each.attempt.startMs <= earlierStopMs);
+      const earlier = this.#trials.findLast(
+        (each) => each.isFinished && each.covers(absence.service) && each.attempt.startMs <= earlierStopMs,
+      );
       (earlier ?? trial).blame(absence.service, absence);
     }
   }
 
   /** Lets the services work undisturbed, and compares their inputs with their results if that is cheap or needed now. */
-  async #rest(trial: FailureTrial): Promise<void> {
+  async #rest(trial: Trial): Promise<void> {
     const calmSinceMs = Math.min(trial.backSinceMs, this.#nowMs);
     this.#comparisons.endFailure(this.#nowMs - calmSinceMs);
     await this.#watchUnlessInterrupted(calmSinceMs + calmMs - this.#nowMs, () => false);
@@ -288,7 +332,6 @@ export class ServiceDrillRun {
   }
 
   #compare(options: { readonly isLast: boolean }): Promise<void> {
-    const failures = this.#trials.map((trial) => trial.describe());
-    return this.#comparisons.compare(this.#services, failures, options);
+    return this.#comparisons.compare(this.#services, this.#trials, options);
   }
 }

@@ -3,9 +3,13 @@
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { onAbort, type JobRunner } from '../cluster/operations/job-runner.ts';
 import type { InputOf } from '../contract/contract.ts';
+import { isServiceActive, type DeclaredService } from '../contract/declared-services.ts';
 import type { EndpointHandlers } from '../contract/host.ts';
 import {
   canLoseRecords,
+  isRestart,
+  restartKinds,
+  toPlannedFailure,
   type ComparedDrill,
   type ServiceDrill,
   type ServiceDrillPlan,
@@ -18,6 +22,7 @@ import type { ServiceDrillArchive } from './drill-archive.ts';
 import type { ServiceDrillEnvironment } from './drill-environment.ts';
 import { ServiceDrillRun } from './drill-run.ts';
 import { Coverage, listFailureKinds } from './plan-failures.ts';
+import { planRestarts } from './restarts/plan-restarts.ts';
 import { ServiceWatcher } from './service-watcher.ts';
 
 type Options = ServiceDrillEnvironment & {
@@ -54,21 +59,41 @@ export class ServiceDrillService {
   }
 
   /** Returns a drill that has not begun, and has neither services nor a plan. */
-  #create(input: InputOf<'serviceDrill.start'>, traffic: readonly string[]): ServiceDrill {
-    const { clock, archive } = this.#options;
+  #create(input: InputOf<'serviceDrill.start'>, declared: readonly DeclaredService[]): ServiceDrill {
+    const { clock, archive, services } = this.#options;
     const view = this.#options.view();
     const earlier = archive.store.list();
-    const { names = [], maxWaitMs = null, isStrict = false, unchecked = listAccepted(earlier[0]) } = input;
+    const { names = [], maxWaitMs = null, isStrict = false } = input;
+    const traffic = declared.flatMap(({ name, isTraffic }) => (isTraffic ? name : []));
+    const findCheck = (name: string) => services.find(name)?.definition.check;
+    const declaredUnchecked = declared.flatMap(({ name }) => (findCheck(name) === 'none' ? name : []));
+    // A service that has got a check since then no longer needs its earlier acceptance.
+    const inherit = (drill: ServiceDrill | undefined): string[] =>
+      listAccepted(drill).filter((name) => findCheck(name) === undefined);
+    const unchecked = [...new Set([...(input.unchecked ?? inherit(earlier[0])), ...declaredUnchecked])];
+    const listRunning = (selected: readonly string[]): string[] =>
+      declared
+        .filter((each) => isServiceActive(each) && !each.isTraffic)
+        .flatMap(({ name }) => (selected.length === 0 || selected.includes(name) ? name : []));
+    const restarted = listRunning(names);
+    const ofServices = restartKinds.filter((kind) => restarted.length > 0 && (kind !== 'deploy' || services.canDeploy));
     const startedWallMs = Math.round(clock.wallMs());
     const profile = view.profile ?? 'laptop';
     const usualFailureMs = earlier.values().map(measureUsualFailureMs).find(Boolean);
     const drill: ServiceDrill = {
       drillId: `services.${startedWallMs}`,
       startedWallMs,
-      criteria: { names, maxWaitMs, isStrict, unchecked, ...(traffic.length > 0 && { traffic }) },
+      criteria: {
+        names,
+        maxWaitMs,
+        isStrict,
+        unchecked,
+        ...(traffic.length > 0 && { traffic }),
+        ...(restarted.length > 0 && { restarted }),
+      },
       profile,
       engine: view.engine,
-      kinds: listFailureKinds(view),
+      kinds: [...listFailureKinds(view), ...ofServices],
       ...(input.grownFrom !== undefined && { grownFrom: input.grownFrom }),
       ...(usualFailureMs !== undefined && { usualFailureMs }),
       phase: 'waiting',
@@ -83,7 +108,13 @@ export class ServiceDrillService {
     const repetition = planRepetition(repeated);
     if (repetition === null) throw new ClusterError('UNKNOWN_RUN', 'that drill has no failure to repeat');
     const kinds = repeated.kinds.filter((kind) => repetition.failures.some((each) => each.kind === kind));
-    const { isUncheckedImplied: _, ...criteria } = { ...repeated.criteria, unchecked: listAccepted(repeated) };
+    const { isUncheckedImplied: _, restarted: _restarted, ...kept } = repeated.criteria;
+    const targets = repetition.failures.flatMap((each) => (isRestart(each) ? each.serviceNames : []));
+    const criteria = {
+      ...kept,
+      unchecked: [...inherit(repeated), ...declaredUnchecked],
+      ...(targets.length > 0 && { restarted: listRunning(targets) }),
+    };
     return { ...drill, criteria, repetition, kinds };
   }
 
@@ -91,10 +122,7 @@ export class ServiceDrillService {
     const { clock, listProducers, listDeclared, connections } = this.#options;
     const observed = await listProducers();
     const declared = listDeclared();
-    const drill = this.#create(
-      input,
-      declared.flatMap(({ name, isTraffic }) => (isTraffic ? name : [])),
-    );
+    const drill = this.#create(input, declared);
     const { criteria, repetition } = drill;
     const [view, nowMs, watcher] = [this.#options.view(), clock.monotonicMs(), new ServiceWatcher(connections)];
     watcher.observe(view, nowMs);
@@ -102,12 +130,16 @@ export class ServiceDrillService {
     const watched = selectServices(watcher.services, criteria);
     const services = watched.map((each) => describeService(each, { producers: listProducersOf(each, observed) }));
     const ofHealth = isClusterHealthy(view) ? [] : [`The cluster is not healthy. First ${healingAdvice}.`];
-    const repeated = repetition?.failures.map(({ kind, brokerIds }) => ({ kind, brokerIds }));
+    const repeated = repetition?.failures.map((each) => toPlannedFailure(each));
     const hasLostBroker = repeated
-      ?.flatMap((each) => each.brokerIds)
+      ?.flatMap((each) => (isRestart(each) ? [] : each.brokerIds))
       .some((id) => view.brokers.every((each) => each.id !== id));
     const ofBrokers = hasLostBroker ? ['A broker of that drill has been removed. Run a whole drill instead.'] : [];
-    const upcoming = repeated ?? new Coverage().plan(watched, view, nowMs);
+    const active = services.filter(({ hadTraffic }) => hadTraffic);
+    const upcoming = repeated ?? [
+      ...new Coverage().plan(watched, view, nowMs),
+      ...planRestarts(drill, active, services),
+    ];
     // The services that no name selects are not judged, and their topics need not survive.
     const weaknesses = listWeaknesses(view, listUsedTopics(drill.grownFrom === undefined ? watched : []));
     return {

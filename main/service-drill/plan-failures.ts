@@ -1,6 +1,13 @@
 // Chooses the brokers that fail, so that every service meets each kind of failure at its leaders and at its coordinators.
 
-import { failureKinds, type FailureKind, type PlannedFailure } from '../contract/service-drill.ts';
+import {
+  brokerFailureKinds,
+  isRestart,
+  toPlannedFailure,
+  type BrokerFailure,
+  type BrokerFailureKind,
+  type PlannedFailure,
+} from '../contract/service-drill.ts';
 import type { InputComparison } from '../contract/unanswered-inputs.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { partitionName } from '../core/ids.ts';
@@ -67,11 +74,11 @@ export function listDependencies(service: WatchedService, view: ClusterView, now
   return [writes, ...ofTransactions, ...ofGroups];
 }
 
-export const listFailureKinds = (view: ClusterView): FailureKind[] =>
-  failureKinds.filter((kind) => listCandidates(kind, view).length > 0);
+export const listFailureKinds = (view: ClusterView): BrokerFailureKind[] =>
+  brokerFailureKinds.filter((kind) => listCandidates(kind, view).length > 0);
 
 /** Returns the sets of brokers that can fail together in this way. */
-function listCandidates(kind: FailureKind, view: ClusterView): (readonly number[])[] {
+function listCandidates(kind: BrokerFailureKind, view: ClusterView): (readonly number[])[] {
   return kind === 'rack' ? listSharedRacks(view).map(({ brokerIds }) => brokerIds) : view.brokers.map(({ id }) => [id]);
 }
 
@@ -89,7 +96,7 @@ function listRequired(service: WatchedService, view: ClusterView, nowMs: number)
 export type Exposure = { readonly key: string; readonly hasContinued: () => boolean };
 
 type Trial = {
-  readonly kind: FailureKind;
+  readonly kind: BrokerFailureKind;
   readonly service: WatchedService;
   readonly repairMs: number;
   readonly exposures: readonly Exposure[];
@@ -97,10 +104,10 @@ type Trial = {
 
 /** Remembers which dependencies have met which kinds of failure. */
 export class Coverage {
-  readonly #failures: PlannedFailure[] = [];
+  readonly #failures: BrokerFailure[] = [];
   readonly #trials: Trial[] = [];
 
-  addFailure(failure: PlannedFailure): void {
+  addFailure(failure: BrokerFailure): void {
     this.#failures.push(failure);
   }
 
@@ -108,7 +115,7 @@ export class Coverage {
     this.#trials.push(trial);
   }
 
-  listMetKinds(service: WatchedService, view: ClusterView, nowMs: number): FailureKind[] {
+  listMetKinds(service: WatchedService, view: ClusterView, nowMs: number): BrokerFailureKind[] {
     const required = listRequired(service, view, nowMs);
     return listFailureKinds(view).filter((kind) => {
       const trials = this.#listTrials(kind, service).filter(({ repairMs }) => service.lastActiveMs >= repairMs);
@@ -130,7 +137,7 @@ export class Coverage {
   }
 
   /** Returns the failures that are still needed, on as few brokers as a greedy choice finds. */
-  plan(services: readonly WatchedService[], view: ClusterView, nowMs: number): PlannedFailure[] {
+  plan(services: readonly WatchedService[], view: ClusterView, nowMs: number): BrokerFailure[] {
     const active = services
       .map((service) => ({ service, required: listRequired(service, view, nowMs) }))
       .filter(({ required }) => required.length > 0);
@@ -160,18 +167,18 @@ export class Coverage {
     });
   }
 
-  #listTrials(kind: FailureKind, service: WatchedService): Trial[] {
+  #listTrials(kind: BrokerFailureKind, service: WatchedService): Trial[] {
     return this.#trials.filter((each) => each.kind === kind && each.service === service);
   }
 
-  #listExposures(kind: FailureKind, service: WatchedService): Exposure[] {
+  #listExposures(kind: BrokerFailureKind, service: WatchedService): Exposure[] {
     return this.#listTrials(kind, service).flatMap(({ exposures }) => exposures);
   }
 }
 
 /** A dependency on a broker that has a rack to itself cannot meet the loss of a shared rack. */
 function listUnmet(
-  kind: FailureKind,
+  kind: BrokerFailureKind,
   required: readonly Dependency[],
   met: readonly Exposure[],
   view: ClusterView,
@@ -182,6 +189,8 @@ function listUnmet(
 
 /** Missing inputs in fewer failures than this are rarely enough to rule out a filter. */
 const convincingFailures = 4;
+
+const isOfBrokers = (failure: PlannedFailure | undefined): boolean => failure !== undefined && !isRestart(failure);
 
 /**
  * Returns a failure to repeat, because a service left inputs without a result in it, but too rarely to be blamed. `earlier` has
@@ -195,12 +204,11 @@ export function planConfirmation(
   for (const comparison of comparisons) {
     // A further failure adds nothing to the certainty of a count.
     if (comparison === null || comparison.isByCount) continue;
-    const harmful = comparison.failures.filter(({ count }) => count > 0);
+    const harmful = comparison.failures.filter(({ count, failure }) => count > 0 && isOfBrokers(earlier[failure]));
     const isRefuted = repeatCount > 0 && harmful.at(-1)?.failure !== earlier.length - 1;
     const [worst] = harmful.toSorted((one, other) => other.count - one.count);
     const failure = worst && earlier[worst.failure];
-    if (failure && !isRefuted && harmful.length < convincingFailures)
-      return [{ kind: failure.kind, brokerIds: failure.brokerIds }];
+    if (failure && !isRefuted && harmful.length < convincingFailures) return [toPlannedFailure(failure)];
   }
   return [];
 }

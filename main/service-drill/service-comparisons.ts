@@ -1,12 +1,15 @@
 // Keeps the latest comparison of each service's inputs with its results during a drill.
 
-import type { DrilledFailure, DrilledService } from '../contract/service-drill.ts';
+import type { DrilledService } from '../contract/service-drill.ts';
 import type { ComparisonObstacle, InputComparison } from '../contract/unanswered-inputs.ts';
 import { none } from '../core/interval.ts';
 import type { ServiceDrillEnvironment } from './drill-environment.ts';
+import { CheckedResults } from './inputs/checked-results.ts';
 import type { ObservedEffect } from './inputs/count-results.ts';
 import type { ComparedService } from './inputs/input-comparer.ts';
+import { RestartTrial } from './restarts/restart-trial.ts';
 import type { ServiceWatcher } from './service-watcher.ts';
+import type { Trial } from './trial.ts';
 import type { WatchedService } from './watched-service.ts';
 
 type Comparer = ReturnType<ServiceDrillEnvironment['createComparer']>;
@@ -21,9 +24,12 @@ export class ServiceComparisons {
   readonly #watcher: ServiceWatcher;
   readonly #signal: AbortSignal;
   readonly #latest = new Map<WatchedService, InputComparison | ComparisonObstacle>();
+  readonly #environment: ServiceDrillEnvironment;
+  readonly #checks = new Map<WatchedService, CheckedResults>();
 
-  constructor(comparer: Comparer, watcher: ServiceWatcher, signal: AbortSignal) {
-    this.#comparer = comparer;
+  constructor(environment: ServiceDrillEnvironment, watcher: ServiceWatcher, signal: AbortSignal) {
+    this.#environment = environment;
+    this.#comparer = environment.createComparer();
     this.#watcher = watcher;
     this.#signal = signal;
   }
@@ -44,37 +50,64 @@ export class ServiceComparisons {
     void this.#comparer.mark(null, agoMs);
   }
 
-  describe(service: WatchedService): Pick<DrilledService, 'inputs' | 'obstacle' | 'repeatedResults'> {
+  /** Call this for each poll. A service's table may not exist before its first commit. */
+  runChecks(services: readonly WatchedService[]): void {
+    for (const service of services)
+      if (service.groups.values().some(({ commits }) => commits.lastMs > -Infinity))
+        this.#findCheck(service)?.runIfDue();
+  }
+
+  /** Ends the checks that are still running. */
+  async close(): Promise<void> {
+    await Promise.all(this.#checks.values().map((each) => each.close()));
+  }
+
+  describe(service: WatchedService): Pick<DrilledService, 'inputs' | 'obstacle' | 'repeatedResults' | 'hasCheck'> {
     const latest = this.#latest.get(service);
-    const repeatedResults = this.#comparer.findRepeatedResults(service.name);
-    if (typeof latest === 'string') return { inputs: null, obstacle: latest, repeatedResults };
-    return { inputs: latest ?? null, repeatedResults };
+    const facts = {
+      repeatedResults: this.#comparer.findRepeatedResults(service.name),
+      ...(this.#checks.has(service) && { hasCheck: true as const }),
+    };
+    return typeof latest === 'string'
+      ? { inputs: null, obstacle: latest, ...facts }
+      : { inputs: latest ?? null, ...facts };
+  }
+
+  #findCheck(service: WatchedService): CheckedResults | null {
+    const handle = this.#environment.services.find(service.name);
+    const check = handle?.definition.check;
+    if (handle === undefined || typeof check !== 'object') return null;
+    const results =
+      this.#checks.get(service) ??
+      new CheckedResults(this.#environment.clock, check.match, this.#signal, (...limits) => handle.check(...limits));
+    this.#checks.set(service, results);
+    return results;
   }
 
   /** The last comparison waits for late results, so all services are compared at the same time. */
   async compare(
     services: readonly WatchedService[],
-    failures: readonly DrilledFailure[],
+    trials: readonly Trial[],
     { isLast }: { readonly isLast: boolean },
   ): Promise<void> {
     const signal = this.#signal;
     await Promise.all(
       services.filter(isReader).map(async (service) => {
-        const comparison = await this.#comparer.compare(this.#toCompared(service, failures), { isLast, signal });
+        const comparison = await this.#comparer.compare(this.#toCompared(service, trials), { isLast, signal });
         // An interrupted reading is no evidence about the service.
         if (!signal.aborted) this.#latest.set(service, comparison);
       }),
     );
   }
 
-  #toCompared(service: WatchedService, failures: readonly DrilledFailure[]): ComparedService {
+  #toCompared(service: WatchedService, trials: readonly Trial[]): ComparedService {
     const groupIds = [...service.groups.keys()];
     // The commits of a shared group cover the inputs of all its services.
     const partners = this.#watcher.services.filter(
       (each) => each === service || groupIds.some((id) => each.groups.has(id)),
     );
-    const effects = failures.flatMap(({ effects: all }, failure): ObservedEffect | [] => {
-      const own = all.find(({ serviceId }) => serviceId === service.id);
+    const effects = trials.flatMap((trial, failure): ObservedEffect | [] => {
+      const own = trial.describe().effects.find(({ serviceId }) => serviceId === service.id);
       if (own === undefined) return [];
       return {
         failure,
@@ -90,6 +123,14 @@ export class ServiceComparisons {
       inputTopics: [...service.readTopics],
       outputTopics: [...new Set(partners.flatMap(({ writtenTopics }) => [...writtenTopics]))],
       effects,
+      // The restart of another service is no failure of this one.
+      otherFailures: trials.flatMap((trial, index) =>
+        trial instanceof RestartTrial && !trial.covers(service) ? index : [],
+      ),
+      exits: new Map(
+        trials.map((trial, index) => [index, trial instanceof RestartTrial ? trial.listExits(service) : []]),
+      ),
+      check: this.#findCheck(service),
       isTransactional: service.transactionPartitions.length > 0,
     };
   }

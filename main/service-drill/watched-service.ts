@@ -15,6 +15,7 @@ const steadyReads = { count: 5, withinMs: 40_000 };
 const steadyCommits = { count: 2, withinMs: 40_000 };
 /** A recurring job has ended if it stays away for twice its longest absence, and for this time in addition. */
 const recurrenceToleranceMs = 10_000;
+const commitGapsKept = 9;
 
 class Rhythm {
   readonly #steadiness: Steadiness;
@@ -67,6 +68,7 @@ export class WatchedGroup {
   /** Both fetches and commits count here. */
   readonly reads = new Activity(steadyReads);
   readonly commits = new Activity(steadyCommits);
+  #commitGapsMs: readonly number[] = [];
   view: GroupView;
 
   constructor(view: GroupView) {
@@ -78,12 +80,18 @@ export class WatchedGroup {
     return this.commits.isSteady ? this.commits : this.reads;
   }
 
+  /** The usual time between two commits that advance, or null until two have been seen. */
+  get commitIntervalMs(): number | null {
+    return this.#commitGapsMs.toSorted((one, other) => one - other)[Math.floor(this.#commitGapsMs.length / 2)] ?? null;
+  }
+
   progressIn(partition: string): Activity {
     return this.commits.partitions.get(partition)?.isSteady ? this.commits : this.reads;
   }
 
   observe(view: GroupView, nowMs: number): void {
     if (view === this.view) return;
+    const previousCommitMs = this.commits.lastMs;
     const earlier = new Map(this.view.partitions.map((each) => [partitionName(each.topic, each.partition), each]));
     const exceeds = (offset: number | null | undefined, known: number | null | undefined): boolean =>
       (offset ?? 0) > (known ?? Infinity);
@@ -95,6 +103,8 @@ export class WatchedGroup {
       if (hasCommitted) this.commits.note(name, nowMs);
       if (hasCommitted || exceeds(now.fetchedOffset, before?.fetchedOffset)) this.reads.note(name, nowMs);
     }
+    const gapMs = this.commits.lastMs - previousCommitMs;
+    if (gapMs > 0 && gapMs < Infinity) this.#commitGapsMs = [...this.#commitGapsMs, gapMs].slice(-commitGapsKept);
     this.view = view;
   }
 }
@@ -114,6 +124,8 @@ export class WatchedService {
   /** The time at which it first wrote or read, or Infinity until then. */
   firstActiveMs = Infinity;
   name: string;
+  /** Set while the drill restarts it, so that this exit does not make it a recurring job. */
+  isBeingRestarted = false;
   /** Null for a client whose process is unknown, which appears by its client id or its group id. */
   process: ServiceView | null = null;
   #end: { readonly atMs: number; readonly wasClusterHealthy: boolean } | null = null;
@@ -163,6 +175,7 @@ export class WatchedService {
     if (endedMs === this.endedMs) return;
     if (this.#end?.wasClusterHealthy)
       this.#longestAbsenceMs = Math.max(this.#longestAbsenceMs ?? 0, nowMs - this.#end.atMs);
-    this.#end = endedMs === null ? null : { atMs: endedMs, wasClusterHealthy: isClusterHealthy() };
+    this.#end =
+      endedMs === null ? null : { atMs: endedMs, wasClusterHealthy: !this.isBeingRestarted && isClusterHealthy() };
   }
 }

@@ -6,8 +6,11 @@ import { openFailureRunStore, recordFailures } from '../../main/host/failure-run
 import { hostFailures } from '../../main/host/local-cluster/hosted-failures.ts';
 import type { SimulatedCluster } from '../../main/host/simulation/simulated-cluster.ts';
 
+type Declared = ReturnType<Parameters<typeof hostFailures>[0]['declared']>;
+const noServices: Declared = { list: () => [], findRunner: () => undefined };
+
 /** The cluster must be running. */
-export function hostSimulatedFailures(cluster: SimulatedCluster) {
+export function hostSimulatedFailures(cluster: SimulatedCluster, declared: Declared = noServices) {
   const { supervisor, publisher, directory } = cluster;
   const runtime = cluster.createClientRuntime();
   const runs = recordFailures(publisher, openFailureRunStore(runtime.disk, directory), () => hosted.findRepeatedRun());
@@ -22,7 +25,8 @@ export function hostSimulatedFailures(cluster: SimulatedCluster) {
     directory,
     runs,
     jobs: new JobRunner(),
-    listDeclared: () => [],
+    declared: () => declared,
+    registry: () => null,
     raiseTopics: () => Promise.reject(new Error('a simulated cluster is never grown')),
     push: () => undefined,
     handlers: () => actions,
@@ -30,6 +34,7 @@ export function hostSimulatedFailures(cluster: SimulatedCluster) {
   return {
     pid: runtime.pid,
     runs,
+    environment: hosted.environment,
     actions: hosted.guard(actions),
     handlers: { ...hosted.handlers, ...runs.serviceDrills.handlers() },
   };

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import type { InputOf } from '../../main/contract/contract.ts';
-import type { ServiceDrill } from '../../main/contract/service-drill.ts';
+import { isRestart, type ServiceDrill } from '../../main/contract/service-drill.ts';
 import { openFailureRunStore } from '../../main/host/failure-runs/failure-runs.ts';
 import { SimulatedCluster, type SimulatedClusterOptions } from '../../main/host/simulation/simulated-cluster.ts';
 import { listChanges } from '../../main/service-drill/common/changes.ts';
@@ -78,7 +78,7 @@ async function launch(options: Partial<SimulatedClusterOptions> = {}) {
 const verdictsOf = (drill: ServiceDrill) =>
   Object.fromEntries(summarizeDrill(drill).services.map(({ name, verdict }) => [name, verdict]));
 const brokersOf = (drill: ServiceDrill, kind: string) =>
-  drill.failures.flatMap((each) => (each.kind === kind ? each.brokerIds : []));
+  drill.failures.flatMap((each) => (each.kind === kind && !isRestart(each) ? each.brokerIds : []));
 const isInFirstFailure = ({ phase }: ServiceDrill) => phase === 'failing';
 
 test('a producer with acks=1 fails with the loss that the logs show, and the drill is one entry in the runs', async () => {
@@ -232,7 +232,7 @@ test('a failure with a gap in the observations is tried once more, and a second 
   await app.cluster.settle(silent.writer.end());
   await suspendIn(4);
   const drill = await app.finish();
-  expect(drill.failures.map(({ brokerIds, state }) => `${brokerIds.join()} ${state}`)).toEqual([
+  expect(summarizeDrill(drill).failures.map(({ brokerIds, state }) => `${brokerIds.join()} ${state}`)).toEqual([
     '1 unobserved',
     '1 finished',
     '2 unobserved',
@@ -312,9 +312,7 @@ test('a service without a process is undecided, a job that has finished is not b
   expect(verdicts.job).toMatch(/passed|undecided/);
 });
 
-// This is a known fault. The sends expire in a crash, and the record after them does not wait, so the result of that
-// failure has no sign of them (`hasHole` in results/episodes/write-waits.ts). The test fails once that is fixed.
-test.fails('a steady writer whose sends expire just before a failover ends does not pass', async () => {
+test('a steady writer whose sends expire just before a failover ends does not pass', async () => {
   const app = await launch();
   const timeouts = { requestTimeoutMs: 1000, deliveryTimeoutMs: 1100 };
   const { writer } = await app.write('impatient', {
@@ -326,7 +324,7 @@ test.fails('a steady writer whose sends expire just before a failover ends does 
   await app.start();
   const verdict = verdictsOf(await app.finish()).impatient;
   const hasDropped = writer.writes.some(({ outcome }) => outcome === 'abandoned');
-  expect(hasDropped && verdict === 'passed').toBe(false);
+  expect({ hasDropped, verdict }).toEqual({ hasDropped: true, verdict: 'undecided' });
 });
 
 test('markers and aborted records are not readable', async () => {

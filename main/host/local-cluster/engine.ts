@@ -192,7 +192,8 @@ export class Engine implements LocalOrExternalCluster {
       publisher: this.#publisher,
       runs: this.#failures,
       raiseTopics: async () => this.#fleet.handlers()['broker.grow']({}),
-      listDeclared: () => this.declaredServices.list(),
+      declared: () => this.declaredServices,
+      registry: () => this.#registry.handlers,
       push: (drill) => this.#pushes.push('serviceDrill.progress', drill),
       handlers: () => this.#unguardedApi().handlers,
     });

@@ -12,7 +12,9 @@ import type { SeenProducer } from '../../contract/observed-producers.ts';
 import type { ComparedDrill } from '../../contract/service-drill.ts';
 import { LossRecord } from '../../producers/losses/loss-record.ts';
 import { listObservedProducers } from '../../producers/observed-producer-list.ts';
+import type { SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
+import type { ServiceDrillEnvironment, ServiceHandle } from '../../service-drill/drill-environment.ts';
 import { ServiceDrillService } from '../../service-drill/drill-service.ts';
 import { FailureRunner, type FailureControl } from '../../service-drill/failure-runner.ts';
 import { InputComparer } from '../../service-drill/inputs/input-comparer.ts';
@@ -30,7 +32,8 @@ type Options = Pick<FailureControl, 'handlers'> & {
   readonly directory: ClusterDirectory;
   readonly publisher: ClusterViewPublisher;
   readonly runs: FailureRuns;
-  readonly listDeclared: () => readonly DeclaredService[];
+  readonly declared: () => { list(): readonly DeclaredService[]; findRunner(name: string): ServiceHandle | undefined };
+  readonly registry: SchemaRegistryProvider;
   readonly push: (drill: ComparedDrill) => void;
 };
 
@@ -52,22 +55,34 @@ export function hostFailures(options: Options) {
   const runner = new FailureRunner({ clock, view, handlers });
   const readRun = (runId: string) => runs.read(runId);
   const shared = { clock, view, jobs, runner, readRun, listProducers: () => judge(listSeen()) };
-  const drills = new ServiceDrillService({
+  const environment: ServiceDrillEnvironment = {
     ...shared,
-    archive: runs.serviceDrills,
     raiseTopics: options.raiseTopics,
     restoreLeaders: () => supervisor.restorePreferredLeaders(),
-    withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
     connections: supervisor.view.clients.services,
     isViewBehind: () => supervisor.view.producers.areReportsOverdue(clock.monotonicMs()),
     countReadable: (range, countMax) => countReadableRecords(client, range, countMax),
-    listDeclared: options.listDeclared,
-    createComparer: () => new InputComparer({ client, clock }),
+    listDeclared: () => options.declared().list(),
+    client,
+    services: {
+      canDeploy: process.platform !== 'win32',
+      find: (name) => options.declared().findRunner(name),
+      instances: supervisor.declaredServices,
+      faults: supervisor,
+    },
+    createComparer: () => new InputComparer({ client, clock, registry: options.registry }),
+  };
+  const drills = new ServiceDrillService({
+    ...environment,
+    jobs,
+    archive: runs.serviceDrills,
+    withoutQuickRejoin: (run) => supervisor.quickRejoin.suspendDuring(run),
     push,
   });
   supervisor.view.isRepairPlanned = () => isDrilling() || jobs.isRunning('repetition');
   publisher.onResults = (results) => losses.observe(results);
   return {
+    environment,
     handlers: {
       'producers.losses': () => losses.list(),
       ...new Repetitions({ ...shared, losses, view: () => publisher.snapshot().view }).handlers(),

@@ -18,6 +18,7 @@ import type { EngineOptions } from './engine-options.ts';
 import type { DrillHandlers } from '../services/drill-with-services.ts';
 import type { ServiceConsent } from '../services/service-consent.ts';
 import type { ServiceChanges, ServiceManager } from '../services/service-manager.ts';
+import type { ServiceRunner } from '../services/service-runner.ts';
 
 type HostedServicesOptions = {
   readonly runtime: Runtime;
@@ -43,6 +44,10 @@ export class HostedServices {
 
   list(): DeclaredService[] {
     return this.#manager?.list() ?? [];
+  }
+
+  findRunner(name: string): ServiceRunner | undefined {
+    return this.#manager?.findRunner(name);
   }
 
   /** Declares the services of the start's file, or else of the linked one. Call it once the topics and seeds exist. */

@@ -55,9 +55,7 @@ const toWords = (command: ProjectService['command']): string[] => [
 type Choice = { readonly topic: string; readonly template: SampleTemplate };
 type Facts = {
   readonly project: Project;
-  readonly service: ProjectService & {
-    readonly check?: 'none' | (Pick<ProjectService, 'command'> & { readonly match: string });
-  };
+  readonly service: ProjectService;
   readonly seen: Pick<DeclaredServiceView, 'readTopics' | 'writtenTopics'>;
   readonly existingTopics: ReadonlySet<string>;
 };

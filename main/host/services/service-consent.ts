@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { RiskQuestion } from '../../contract/workspace-views.ts';
-import type { ProjectService } from '../../project/project.ts';
+import type { ProjectService, ServiceCheck } from '../../project/project.ts';
 import { digest } from '../../project/risk-review.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 
@@ -14,7 +14,12 @@ const recordSchema = v.object({ accepted: v.array(v.string()) });
 /** Earlier acceptances are kept, so that a return to another branch does not ask again. */
 const keysMax = 1000;
 
-const keyOf = ({ name, command, directory, env }: ProjectService): string => digest([name, command, directory, env]);
+const listChecks = ({ check }: ProjectService): ServiceCheck[] => (typeof check === 'object' ? [check] : []);
+
+function keyOf(service: ProjectService): string {
+  const { name, command, directory, env } = service;
+  return digest([name, command, directory, env, ...listChecks(service).map((each) => each.command)]);
+}
 
 export class ServiceConsent {
   readonly #directory: ClusterDirectory;
@@ -60,11 +65,14 @@ const revealHidden = (text: string): string =>
   );
 const quote = (word: string): string => (/^[\w.:,/@+={}-]+$/.test(word) ? word : JSON.stringify(word));
 
-export const formatCommand = ({ command }: ProjectService): string =>
+export const formatCommand = ({ command }: Pick<ProjectService, 'command'>): string =>
   revealHidden(typeof command === 'string' ? command : command.map(quote).join(' '));
 
 function describeService(service: ProjectService): string {
   const variables = Object.entries(service.env).map(([name, value]) => `${name}=${quote(value)}`);
   const rest = variables.length === 0 ? '' : `, with ${variables.join(' ')}`;
-  return revealHidden(`${service.name} runs \`${formatCommand(service)}\` in ${service.directory}${rest}`);
+  const checks = listChecks(service).map((each) => `, and a drill checks it with \`${formatCommand(each)}\``);
+  return revealHidden(
+    `${service.name} runs \`${formatCommand(service)}\` in ${service.directory}${rest}${checks.join('')}`,
+  );
 }

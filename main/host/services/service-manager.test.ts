@@ -82,6 +82,7 @@ function setUp() {
 test.each([
   ['command', 'a: { command: marker }'],
   ['directory', 'a: { command: a, directory: marker }'],
+  ['check', 'a: { command: a, check: marker }'],
   ['variable', 'a: { command: a, env: { NODE_OPTIONS: marker } }'],
 ])('a changed %s is shown, and runs only with the token of that question', async (_, changed) => {
   const { manager, starts, settle, acceptAndStart } = setUp();

@@ -57,6 +57,10 @@ export class ServiceManager {
     return [...this.#runners.values()].map(({ definition }) => definition);
   }
 
+  findRunner(name: string): ServiceRunner | undefined {
+    return this.#runners.get(name);
+  }
+
   readOutput({ names, after }: InputOf<'services.output'>): OutputOf<'services.output'> {
     return this.#output.read(namesOf(selectByName(this.definitions, names)), after);
   }

@@ -3,11 +3,13 @@
 import type { DeclaredService, DeclaredServiceState, ServiceOutputLine } from '../../contract/declared-services.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { formatDuration } from '../../core/text/format.ts';
+import { HelperCommandRunner, type CommandOutcome } from '../../drills/program-under-test/helper-command-runner.ts';
 import type { PlaceholderValues } from '../../drills/program-under-test/placeholders.ts';
 import { ProgramInstances, type ProgramProcess } from '../../drills/program-under-test/program-instances.ts';
 import type { ProjectService } from '../../project/project.ts';
 import type { ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
+import type { InstanceEnding } from '../../service-drill/drill-environment.ts';
 import { judgeExit, type ExitOutcome } from './judge-exit.ts';
 import { formatCommand } from './service-consent.ts';
 
@@ -33,6 +35,8 @@ type Restart = { readonly timer: Timer; readonly wallMs: number };
 export class ServiceRunner {
   /** The definition of the running processes. It may be replaced only while the service is idle. */
   definition: ProjectService;
+  /** Counts the requests to stop the service, including those of restarts. */
+  stopCount = 0;
   readonly #options: RunnerOptions;
   #instances: ProgramInstances | null = null;
   /** The outcome of each instance's latest exit since the last request. */
@@ -42,10 +46,11 @@ export class ServiceRunner {
   #crashes = 0;
   #lastExit: DeclaredService['lastExit'] = null;
   #address: string | null = null;
+  #checkFailure: string | null = null;
   /** Requests run one after another, so that a start never overlaps the stop before it. */
   #lastRequest: Promise<unknown> = Promise.resolve();
   #pendingRequests = 0;
-  #isClosed = false;
+  readonly #closing = new AbortController();
 
   constructor(definition: ProjectService, options: RunnerOptions) {
     this.definition = definition;
@@ -92,17 +97,65 @@ export class ServiceRunner {
   }
 
   stop(): Promise<void> {
+    this.stopCount += 1;
     return this.#request(() => this.#stop());
   }
 
   restart(definition: ProjectService): Promise<void> {
+    this.stopCount += 1;
     return this.#request(() => this.#stop().then(() => this.#start(definition)));
+  }
+
+  get runningInstances(): number[] {
+    return (this.#instances?.runningProcesses ?? []).map(({ number }) => number).sort((one, other) => one - other);
+  }
+
+  /** Stops or kills one running instance for a drill, and starts it again after `whileDown`, even if that fails. */
+  replace(number: number, how: 'stop' | 'kill', whileDown: (ending: InstanceEnding) => Promise<void>): Promise<void> {
+    return this.#request(async () => {
+      const instances = this.#instances;
+      if (instances === null || !this.runningInstances.includes(number)) return;
+      const action = how === 'stop' ? 'restarts it, as a deploy would' : 'kills it, as a crash would';
+      this.#options.print(number, 'note', `The drill ${action}.`);
+      this.#transition = 'stopping';
+      this.#options.onChange();
+      const ending = await (how === 'stop' ? this.#stopInstance(instances, number) : instances.killInstance(number));
+      try {
+        await whileDown(ending === 'killed' ? 'killed' : 'stopped');
+      } finally {
+        this.#startInstance(number);
+      }
+    });
+  }
+
+  /** Runs the service's `check`. A failure is reported in the outcome. */
+  async check(timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome> {
+    const { site } = this.#options;
+    const { definition } = this;
+    if (typeof definition.check !== 'object') return { lines: [], failure: 'it has no check', isMissing: true };
+    const command = await site.prepare({ ...definition, command: definition.check.command });
+    const values = (): PlaceholderValues => site.valuesOf(definition.name, 1);
+    const commands = new HelperCommandRunner({ clock: site.clock, programs: site.programs, plan: definition, values });
+    const stop = (): void => void commands.stop();
+    const ended = AbortSignal.any([signal, this.#closing.signal]);
+    if (ended.aborted) stop();
+    ended.addEventListener('abort', stop);
+    const outcome = await commands.run(command, timeoutMs).finally(() => ended.removeEventListener('abort', stop));
+    const { failure } = outcome;
+    if (failure !== null && failure !== this.#checkFailure && !ended.aborted)
+      for (const line of `Its check failed with ${failure}`.split('\n')) this.#options.print(1, 'problem', line);
+    this.#checkFailure = failure;
+    return outcome;
   }
 
   /** Stops the service permanently. */
   close(): Promise<void> {
-    this.#isClosed = true;
+    this.#closing.abort();
     return this.stop();
+  }
+
+  get #isClosed(): boolean {
+    return this.#closing.signal.aborted;
   }
 
   #request(run: () => Promise<void>): Promise<void> {
@@ -141,19 +194,17 @@ export class ServiceRunner {
     if (instances === null || instances.running === 0) return;
     this.#transition = 'stopping';
     this.#options.onChange();
-    const { stopTimeoutMs } = this.definition;
-    const stopOne = async ({ number }: ProgramProcess): Promise<void> => {
-      this.#options.print(
-        number,
-        'note',
-        `Stopping. It is killed unless it exits within ${formatDuration(stopTimeoutMs)}.`,
-      );
-      if ((await instances.stopInstance(number, stopTimeoutMs)) !== 'killed')
-        return this.#options.print(number, 'note', 'Stopped.');
-      const sentence = `Killed, because it was still running ${formatDuration(stopTimeoutMs)} after SIGTERM.`;
-      this.#options.print(number, 'problem', sentence);
-    };
-    await Promise.all(instances.runningProcesses.map(stopOne));
+    await Promise.all(instances.runningProcesses.map(({ number }) => this.#stopInstance(instances, number)));
+  }
+
+  async #stopInstance(instances: ProgramInstances, number: number): Promise<InstanceEnding> {
+    const { print } = this.#options;
+    const timeout = formatDuration(this.definition.stopTimeoutMs);
+    print(number, 'note', `Stopping. It is killed unless it exits within ${timeout}.`);
+    const isKilled = (await instances.stopInstance(number, this.definition.stopTimeoutMs)) === 'killed';
+    if (isKilled) print(number, 'problem', `Killed, because it was still running ${timeout} after SIGTERM.`);
+    else print(number, 'note', 'Stopped.');
+    return isKilled ? 'killed' : 'stopped';
   }
 
   #forgetExits(): void {

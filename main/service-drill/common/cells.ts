@@ -1,6 +1,12 @@
 // Builds the cell of one service and one kind of failure.
 
-import type { DrilledService, FailureKind, ServiceDrill } from '../../contract/service-drill.ts';
+import {
+  isRestartKind,
+  type DrilledService,
+  type FailureKind,
+  type PlannedFailure,
+  type ServiceDrill,
+} from '../../contract/service-drill.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
 import { isUnknown } from '../../core/interval.ts';
 import { capitalize, formatCount } from '../../core/text/format.ts';
@@ -9,7 +15,7 @@ import { isPositive, listEncounters, sumFigures, type Encounter } from './figure
 import { describeAbsence, findWorstEncounter, wordFinding } from './finding-words.ts';
 import { isLeftUnchecked, lacksComparison, listFindings, type Finding } from './findings.ts';
 import { describeUntested } from './reasons.ts';
-import { findMissingEvidence, hasMet, isTested, listUnmetKinds } from './verdict.ts';
+import { appliesTo, findMissingEvidence, hasMet, isAimedAt, isTested, listUnmetKinds } from './verdict.ts';
 
 export type DrillCell = {
   /**
@@ -47,9 +53,15 @@ function toCell(tone: DrillCell['tone'], text: string, detail?: string, runId?: 
 /** Returns the repeats and the pause that are too ordinary to be findings. */
 function listOrdinaryEffects(findings: readonly Finding[], encounters: readonly Encounter[]): Effect[] {
   const repeats = encounters.filter(({ possibleRepeats }) => isPositive(possibleRepeats));
-  const pauses = encounters.filter(({ waitedMs }) => toStatedDuration(waitedMs).valueMs >= announcedPauseMsMin);
+  const sessions = encounters.filter(({ session }) => session !== undefined);
+  // The observed pause leaves out the session that the drill has ended.
+  const pauses = encounters.filter(
+    ({ waitedMs }) => sessions.length === 0 && toStatedDuration(waitedMs).valueMs >= announcedPauseMsMin,
+  );
   const effects: Effect[] = [
+    { kind: 'duplicated', encounters: encounters.filter(({ duplicated }) => isPositive(duplicated)) },
     { kind: 'fetchedAgain', encounters: repeats },
+    { kind: 'session', encounters: sessions },
     { kind: 'wait', encounters: pauses },
   ];
   return effects.filter(({ kind, encounters: own }) => own.length > 0 && findings.every((each) => each.kind !== kind));
@@ -58,7 +70,8 @@ function listOrdinaryEffects(findings: readonly Finding[], encounters: readonly 
 /** `before` is the same service in the previous drill. */
 export function buildCell(subject: Subject, kind: FailureKind, before: Subject | null): DrillCell {
   const { drill, service } = subject;
-  const own = drill.failures.filter((each) => each.kind === kind);
+  const isOwn = (failure: PlannedFailure): boolean => failure.kind === kind && isAimedAt(failure, service);
+  const own = drill.failures.filter(isOwn);
   const encounters = listEncounters(drill, service, kind);
   const findings = listFindings(drill, service, encounters);
   const [worst] = findings;
@@ -71,15 +84,17 @@ export function buildCell(subject: Subject, kind: FailureKind, before: Subject |
   });
 
   if (worst?.weight === 'fails') return describe(worst, worst.kind === 'absence' ? 'did not come back' : undefined);
+  if (!appliesTo(drill, service, kind) && isTested(service) && drill.repetition === undefined)
+    return toCell('muted', 'Not tested', 'not run by Highwater');
   if (drill.phase !== 'over' && own.length === 0) return toCell('pending', '');
   if (!isTested(service)) return toCell('muted', 'Not tested', describeUntested(drill, service));
-  const isPending = own.some(({ state }) => state === 'running') || drill.upcoming.some((each) => each.kind === kind);
+  const isPending = own.some(({ state }) => state === 'running') || drill.upcoming.some(isOwn);
   if (isPending) return toCell('running', 'Running…');
   const interrupted = own.find(({ state }) => state === 'interrupted');
   if (interrupted !== undefined) return toCell('muted', 'Interrupted', undefined, interrupted.runIds[0]);
-  if (own.length === 0) return toCell('muted', 'Not run');
-  if (worst?.weight === 'doubt') return describe(worst);
   const absence = listEncounters(drill, service).find((each) => each.absence !== null);
+  if (own.length === 0 && (absence === undefined || !isRestartKind(kind))) return toCell('muted', 'Not run');
+  if (worst?.weight === 'doubt') return describe(worst);
   const isStillAbsent = !hasMet(drill, service, kind) || encounters.every(({ waitedMs }) => waitedMs.most === null);
   if (absence !== undefined && isStillAbsent)
     return toCell('muted', 'Not tested', `it had ${describeAbsence(absence)}`);
@@ -90,7 +105,8 @@ export function buildCell(subject: Subject, kind: FailureKind, before: Subject |
   if (improvement) return toCell(caveat ? 'unchecked' : 'improved', improvement, joinDetails(labels[0], caveat), runId);
   if (worst !== undefined) return describe(worst, joinDetails(labels[1], caveat));
   if (caveat !== undefined) return toCell('unchecked', capitalize(caveat), joinDetails(...labels), runId);
-  const isPauseUnknown = effects.every((each) => each.kind !== 'wait') && encounters.some(hasUnknownPause);
+  const isPauseUnknown =
+    effects.every((each) => each.kind !== 'wait' && each.kind !== 'session') && encounters.some(hasUnknownPause);
   return toCell('unharmed', labels[0] ?? '', labels[1] ?? (isPauseUnknown ? 'pause unknown' : undefined), runId);
 }
 
@@ -120,6 +136,7 @@ function describeUnmet({ drill, service }: Subject, kind: FailureKind, encounter
   if (service.presence === 'ended') return toCell('undecided', 'Undecided', 'it ended');
   if (service.isUnobservable) return toCell('undecided', 'Undecided', 'reads without a group');
   if (drill.problem !== null) return toCell('undecided', 'Undecided', 'the drill ended early');
+  if (isRestartKind(kind)) return toCell('undecided', 'Undecided', 'not seen at work');
   const isPartial = encounters.some(({ wasMet }) => wasMet);
   return toCell('undecided', 'Undecided', isPartial ? 'met it only in part' : 'too little traffic');
 }

@@ -1,6 +1,6 @@
 // Lists what to change after a drill of the user's services. An entry states an observation, and gives only tested advice.
 
-import type { DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
+import { isRestart, type DrilledService, type FailureKind, type ServiceDrill } from '../../contract/service-drill.ts';
 import { formatList, plural } from '../../core/text/format.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
@@ -13,7 +13,7 @@ import { isTested } from './verdict.ts';
 export type ChangeAction =
   /** `lossCount` is the number of failures in which the service lost records. */
   | { readonly kind: 'fix'; readonly producerKey: string; readonly lossCount: number }
-  | { readonly kind: 'inputs'; readonly count: number }
+  | { readonly kind: 'inputs'; readonly count: number; readonly failureKind?: FailureKind }
   | { readonly kind: 'run'; readonly runId: string };
 
 export type DrillChange = {
@@ -54,7 +54,9 @@ function findFix({ producers }: DrilledService, outcome: 'loses' | 'duplicates',
 
 function findEvidence({ inputs }: DrilledService, finding: Finding): ChangeAction | null {
   const count = sumFigures(finding.encounters).withoutResult?.least ?? 0;
-  if (finding.kind === 'withoutResult' && !inputs?.isByCount) return { kind: 'inputs', count };
+  const [failureKind, other] = new Set(finding.encounters.map(({ failure }) => failure.kind));
+  if (finding.kind === 'withoutResult' && !inputs?.isByCount)
+    return { kind: 'inputs', count, ...(failureKind && other === undefined && { failureKind }) };
   const [runId] = findWorstEncounter(finding)?.failure.runIds ?? [];
   return runId === undefined ? null : { kind: 'run', runId };
 }
@@ -66,7 +68,25 @@ function adviseOn(service: DrilledService, finding: Finding, predicate: string):
     case 'lost':
       return findFix(service, 'loses', encounters.length);
     case 'withoutResult':
+      if (worst?.failure.kind === 'kill')
+        return {
+          explanation: 'An input was committed before its result was safe.',
+          advice: 'Commit an input only after its result is acknowledged or stored.',
+        };
+      if (worst?.failure.kind === 'deploy')
+        return {
+          explanation: 'It exited with work in progress, which it had already committed.',
+          advice: 'On SIGTERM, stop reading, finish the work and flush the producer. Only then commit and close.',
+        };
       return { advice: 'Its sends may have failed. Commit an input only after its result is acknowledged.' };
+    case 'killed':
+      return { advice: 'Let it exit on SIGTERM, or give it a longer stopTimeout if it needs the time.' };
+    case 'session':
+      return {
+        advice: worst?.session?.isByDesign
+          ? 'Give each instance a group.instance.id that survives a restart, so that its successor takes over at once.'
+          : 'Close its consumer when it receives SIGTERM.',
+      };
     case 'absence':
       return { advice: 'Its own log may show the error.' };
     case 'duplicated':
@@ -98,6 +118,13 @@ function describeDoubt(
   return { cause, predicate, advice: step, action, unchecking: canBeLeftUnchecked ? 'offered' : null, ...fix };
 }
 
+/** Inputs are left without a result for one reason when a broker fails, for another in a deploy, and for a third in a crash. */
+function splitByCause(finding: Finding): Finding[] {
+  if (finding.kind !== 'withoutResult') return [finding];
+  const byCause = Map.groupBy(finding.encounters, ({ failure }) => (isRestart(failure) ? failure.kind : 'brokers'));
+  return [...byCause.values()].map((encounters) => ({ ...finding, encounters }));
+}
+
 function listEntries(drill: ServiceDrill, service: DrilledService): Entry[] {
   const toEntry = (tone: Entry['tone'], content: Content | null): Entry => {
     const empty = {
@@ -117,14 +144,17 @@ function listEntries(drill: ServiceDrill, service: DrilledService): Entry[] {
   // The fix for a failed service changes its pauses too, so those are left for the next drill.
   const isListed = ({ kind, weight }: Finding): boolean =>
     weight === 'fails' || (weight === 'amber' && isTested(service) && (kind !== 'wait' || !hasFailed));
-  const entries = findings.filter(isListed).map((finding) => {
-    const { predicate } = wordFinding(service, finding);
-    const content = { cause: finding.kind, predicate, action: findEvidence(service, finding) };
-    return toEntry(finding.weight === 'fails' ? 'lost' : 'degraded', {
-      ...content,
-      ...adviseOn(service, finding, predicate),
+  const entries = findings
+    .filter(isListed)
+    .flatMap(splitByCause)
+    .map((finding) => {
+      const { predicate } = wordFinding(service, finding);
+      const content = { cause: finding.kind, predicate, action: findEvidence(service, finding) };
+      return toEntry(finding.weight === 'fails' ? 'lost' : 'degraded', {
+        ...content,
+        ...adviseOn(service, finding, predicate),
+      });
     });
-  });
   const doubt = findDoubt(drill, service);
   // The headline has the reasons that hold for the whole drill.
   if (doubt !== null && doubt.cause !== 'unfinished' && doubt.cause !== 'partial')

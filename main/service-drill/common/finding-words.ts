@@ -1,11 +1,11 @@
 // Words the findings about a service, as the label of a cell and as the predicate of a sentence.
 
-import type { Absence, DrilledService } from '../../contract/service-drill.ts';
+import { isRestart, type Absence, type DrilledService } from '../../contract/service-drill.ts';
 import { findLikelyMs, type Wait } from '../../contract/waits.ts';
 import { formatInterval, isUnknown, none, unknown, type Interval } from '../../core/interval.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../core/text/format.ts';
 import { formatDuplicates, formatLoss, toStatedDuration } from '../../results/claims/claim-words.ts';
-import { nameFailure } from './failure-words.ts';
+import { nameFailure, nameOccasion } from './failure-words.ts';
 import { sumFigures, type Encounter } from './figures.ts';
 import type { Finding } from './findings.ts';
 
@@ -41,6 +41,15 @@ export function describeAbsence({ absence, abandonedPartitions: partitions }: En
   return `${words} ${partitions.length > partitionsNamedMax ? plural(partitions.length, 'partition') : formatList(partitions)}`;
 }
 
+/** Returns the end of a sentence that says when something happened. It is empty if only brokers failed. */
+function listOccasions(encounters: readonly Encounter[]): string {
+  if (!encounters.some(({ failure }) => isRestart(failure))) return '';
+  const occasions = encounters.map(({ failure }) =>
+    isRestart(failure) ? nameOccasion(failure.kind) : 'when a broker failed',
+  );
+  return ` ${formatList([...new Set(occasions)])}`;
+}
+
 /** Both texts begin in lower case. The subject of `predicate` is the service. */
 export function wordFinding(
   service: DrilledService,
@@ -50,6 +59,7 @@ export function wordFinding(
   const worst = findWorstEncounter(finding);
   const [lost, duplicated] = [figures.lost ?? unknown, figures.duplicated ?? none];
   const areAcknowledged = service.producers.every(({ acks }) => acks !== 0);
+  const occasions = listOccasions(finding.encounters);
   const same = (text: string) => ({ label: text, predicate: text });
   switch (finding.kind) {
     case 'lost':
@@ -64,11 +74,11 @@ export function wordFinding(
       if (service.inputs?.isByCount)
         return {
           label: `${plural(least, 'result')} too few`,
-          predicate: `wrote ${plural(least, 'result')} too few for its inputs`,
+          predicate: `wrote ${plural(least, 'result')} too few for its inputs${occasions}`,
         };
       return {
         label: `${bound}${formatCount(least)} without a result`,
-        predicate: `left ${bound}${plural(least, 'input')} without a result`,
+        predicate: `left ${bound}${plural(least, 'input')} without a result${occasions}`,
       };
     }
     case 'awaitedResult': {
@@ -87,6 +97,8 @@ export function wordFinding(
       return { label: 'sends may have expired', predicate: 'may have given up on sends while it waited' };
     case 'absence': {
       const absence = worst === undefined ? '' : describeAbsence(worst);
+      if (worst?.absence === 'ended' && isRestart(worst.failure))
+        return { label: 'did not start again', predicate: `did not start again after ${nameFailure(worst.failure)}` };
       const when = worst === undefined ? '' : ` after ${nameFailure(worst.failure)}`;
       return { label: absence, predicate: `${absence}${when}, and did not come back` };
     }
@@ -98,12 +110,36 @@ export function wordFinding(
       };
     }
     case 'duplicated':
+      if (service.hasCheck && finding.encounters.some(({ hasRepeatedResults }) => hasRepeatedResults))
+        return {
+          label: `${formatCount(duplicated.least)} handled twice`,
+          predicate: `handled ${plural(duplicated.least, 'input')} a second time`,
+        };
       return { label: `${formatNumber(duplicated)} duplicated`, predicate: formatDuplicates(duplicated) };
     case 'fetchedAgain': {
       const repeats = figures.possibleRepeats ?? none;
       return {
         label: `${formatNumber(repeats)} fetched again`,
         predicate: `fetched ${formatAmount(repeats, 'record')} again`,
+      };
+    }
+    case 'killed': {
+      const timeout = formatSeconds(worst?.killedAfterMs ?? 0);
+      return {
+        label: `killed after ${timeout}`,
+        predicate: `was still running ${timeout} after SIGTERM, and had to be killed`,
+      };
+    }
+    case 'session': {
+      const { timeoutMs = 0, isOwnTimeout = false, isByDesign = false } = worst?.session ?? {};
+      const pause = formatSeconds(timeoutMs);
+      const behavior = isByDesign
+        ? 'stays in its group when it closes, as Kafka Streams does'
+        : 'exits without leaving its group';
+      const basis = isOwnTimeout ? 'its session timeout' : 'Kafka’s default session timeout';
+      return {
+        label: `pauses ${pause} (derived)`,
+        predicate: `${behavior}, so each deploy pauses it for ${pause} (derived from ${basis})`,
       };
     }
     case 'wait': {
@@ -125,6 +161,8 @@ export function findWorstEncounter({ kind, encounters }: Omit<Finding, 'weight'>
     if (kind === 'awaitedResult') return each.withoutResult?.most ?? 0;
     if (kind === 'rejected') return each.rejected?.most ?? 0;
     if (kind === 'surplus') return each.surplus;
+    if (kind === 'killed') return each.killedAfterMs ?? 0;
+    if (kind === 'session') return each.session?.timeoutMs ?? 0;
     return kind === 'exits' ? each.exitCount : (each[kind]?.least ?? 0);
   };
   return encounters.toSorted((one, other) => measure(other) - measure(one))[0];

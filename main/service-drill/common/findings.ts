@@ -17,6 +17,8 @@ export type FindingKind =
   | 'surplus'
   | 'duplicated'
   | 'fetchedAgain'
+  | 'killed'
+  | 'session'
   | 'wait'
   | 'exits';
 
@@ -29,6 +31,9 @@ export type Finding = {
   /** The failures that contribute to it. */
   readonly encounters: readonly Encounter[];
 };
+
+/** Every service repeats some inputs after a crash, and waits for its old session. */
+const isCrash = ({ failure }: Encounter): boolean => failure.kind === 'kill';
 
 const hasComparisonDoubt = ({ inputs }: DrilledService): boolean =>
   inputs?.isCertain === false &&
@@ -58,7 +63,8 @@ export function listFindings(
     );
     return own.length === 0 ? [] : [{ kind, weight, encounters: own }];
   };
-  const { lost, withoutResult, possibleRepeats } = sumFigures(encounters);
+  const { lost, withoutResult } = sumFigures(encounters);
+  const { possibleRepeats } = sumFigures(encounters.filter((each) => !isCrash(each)));
   const tooLong = find('wait', 'fails', ({ waitedMs }) => waitedMs.least > (maxWaitMs ?? Infinity));
   const absences = find('absence', 'fails', ({ absence }) => absence !== null);
   const findings = [
@@ -78,13 +84,19 @@ export function listFindings(
     ...find('expired', 'doubt', (each) => each.mayHaveExpired === true && isUnexplained(each)),
     ...absences,
     ...find('surplus', 'doubt', ({ surplus }) => isCompared && surplus > 0),
-    ...find('duplicated', isStrict ? 'fails' : 'amber', ({ duplicated }) => isPositive(duplicated)),
+    ...find(
+      'duplicated',
+      isStrict ? 'fails' : 'amber',
+      (each) => isPositive(each.duplicated) && (isStrict || !isCrash(each)),
+    ),
     // Clients fetch a few records ahead, and discard them when a leader changes.
     ...find(
       'fetchedAgain',
       'amber',
-      (each) => (possibleRepeats?.least ?? 0) > fewRecordsMax && isPositive(each.possibleRepeats),
+      (each) => (possibleRepeats?.least ?? 0) > fewRecordsMax && isPositive(each.possibleRepeats) && !isCrash(each),
     ),
+    ...find('killed', 'amber', ({ killedAfterMs }) => killedAfterMs !== undefined),
+    ...find('session', 'amber', (each) => each.session !== undefined && !isCrash(each)),
     ...(tooLong.length > 0 ? tooLong : find('wait', 'amber', ({ isPauseLong }) => isPauseLong === true)),
     ...find('exits', 'amber', ({ exitCount }) => absences.length === 0 && exitCount > 0),
   ];

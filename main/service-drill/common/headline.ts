@@ -3,17 +3,19 @@
 import type { RunTone } from '../../contract/run-bar.ts';
 import {
   canLoseRecords,
+  isRestart,
+  isRestartKind,
   type DrilledService,
   type ServiceDrill,
   type ServiceDrillPlan,
 } from '../../contract/service-drill.ts';
 import { capitalize, formatList, plural } from '../../core/text/format.ts';
-import { describeTimeLeft, kindWords, nameBrokers, nameFailure } from './failure-words.ts';
+import { describeTimeLeft, kindWords, nameFailure, nameOccasion, nameTargets } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
 import { isLeftUnchecked, listFindings } from './findings.ts';
 import { explainVerdict, findDoubt } from './reasons.ts';
 import { sortServices } from './table.ts';
-import { countUnattributedLost, judgeDrill, judgeService, type ServiceVerdict } from './verdict.ts';
+import { countUnattributedLost, isTested, judgeDrill, judgeService, type ServiceVerdict } from './verdict.ts';
 
 export type DrillHeadline = { readonly tone: RunTone; readonly title: string; readonly detail: string };
 
@@ -68,15 +70,19 @@ function describeProgress(drill: ServiceDrill): DrillHeadline {
       title: `Waiting for ${listNames(awaited)} to come back.`,
       detail: 'The drill waits for up to two minutes.',
     };
-  const { kind = 'restart', brokerIds = [] } = failures.at(-1) ?? {};
-  const brokers = nameBrokers(brokerIds);
-  const failing = `${capitalize(brokers)} ${brokerIds.length === 1 ? 'is' : 'are'} ${kindWords[kind].state}.`;
+  const failure = failures.at(-1) ?? { kind: 'restart', brokerIds: [] };
+  const targets = nameTargets(failure);
+  const verb = chooseVerb(isRestart(failure) ? failure.serviceNames : failure.brokerIds, 'is', 'are');
+  const failing = `${isRestart(failure) ? targets : capitalize(targets)} ${verb} ${kindWords[failure.kind].state}.`;
   const count = `This is failure ${failures.length} of about ${failures.length + upcoming.length}.`;
   const isRetry = failures.at(-2)?.state === 'unobserved';
   const note = isRetry ? 'It is tried again, because the computer was busy or asleep.' : planNote;
   return {
     tone: 'degraded',
-    title: phase === 'failing' ? failing : `Waiting for ${brokers} and your services to recover.`,
+    title:
+      phase === 'failing'
+        ? failing
+        : `Waiting for ${targets}${isRestart(failure) ? '' : ' and your services'} to recover.`,
     detail: problem ?? `${count} ${capitalize(describeTimeLeft(drill))} left. ${note}`,
   };
 }
@@ -94,6 +100,18 @@ function explain(drill: ServiceDrill, verdict: ServiceVerdict, predicateOfMany: 
   return joinSentences(services.map((service) => explainVerdict(drill, service)));
 }
 
+function describeUnrestarted({ criteria: { restarted = [] }, services, kinds, repetition }: ServiceDrill): string {
+  if (repetition !== undefined) return '';
+  if (restarted.length === 0)
+    return 'Deploys and crashes of the services were not tested, because Highwater does not run them. To add those, declare the services in highwater.yaml.';
+  const others = services.filter((each) => isTested(each) && !restarted.includes(each.name));
+  return joinSentences([
+    others.length > 0 &&
+      `Deploys and crashes of ${listNames(others)} were not tested, because Highwater does not run ${chooseVerb(others, 'it', 'them')}.`,
+    !kinds.includes('deploy') && 'Deploys were not tested, because Windows has no SIGTERM.',
+  ]);
+}
+
 /** Returns the sentences on what the drill has left out. */
 function describeScope(drill: ServiceDrill): string {
   const passed = selectByVerdict(drill, 'passed');
@@ -103,19 +121,20 @@ function describeScope(drill: ServiceDrill): string {
     unchecked.length > 0 && `The results of ${listNames(unchecked)} were left unchecked.`,
     counted.length > 0 && `The results of ${listNames(counted)} were compared by count.`,
     explain(drill, 'notTested', 'were not tested'),
-    'Deploys and crashes of the services were not tested.',
+    describeUnrestarted(drill),
   ]);
 }
 
 function describeFailed(drill: ServiceDrill): DrillHeadline {
   const [failed, undecided] = [selectByVerdict(drill, 'failed'), selectByVerdict(drill, 'undecided')];
-  const losesRecords = failed.every((service) => {
-    const [worst] = listFindings(drill, service, listEncounters(drill, service));
-    return worst?.kind === 'lost' || worst?.kind === 'withoutResult';
-  });
+  const worst = failed.flatMap((service) => listFindings(drill, service, listEncounters(drill, service)).slice(0, 1));
+  const losesRecords = worst.every(({ kind }) => kind === 'lost' || kind === 'withoutResult');
+  const occasions = new Set(
+    worst.flatMap(({ encounters }) => encounters.map(({ failure }) => nameOccasion(failure.kind))),
+  );
   const subject = nameShare(drill, failed);
   const predicate = losesRecords
-    ? `${chooseVerb(failed, 'loses', 'lose')} records when a broker fails`
+    ? [chooseVerb(failed, 'loses', 'lose'), 'records', ...(occasions.size === 1 ? occasions : [])].join(' ')
     : 'failed the drill';
   const lostCount = countUnattributedLost(drill);
   const isOpen = drill.problem === null && drill.repetition === undefined && undecided.length > 0;
@@ -135,7 +154,13 @@ function describeFailed(drill: ServiceDrill): DrillHeadline {
 /** The word "survived" is reserved for services whose work was checked. */
 function describePassed(drill: ServiceDrill): DrillHeadline {
   const passed = selectByVerdict(drill, 'passed');
-  const failures = plural(drill.failures.filter(({ state }) => state === 'finished').length, 'broker failure');
+  const ofBrokers = drill.failures.filter((each) => each.state === 'finished' && !isRestart(each));
+  const areAllRestarted = passed.every(({ name }) => drill.criteria.restarted?.includes(name));
+  const restarts = areAllRestarted ? drill.kinds.filter(isRestartKind) : [];
+  const failures = formatList([
+    plural(ofBrokers.length, 'broker failure'),
+    ...restarts.map((kind) => (kind === 'deploy' ? 'a deploy' : 'a crash')),
+  ]);
   const subject = passed.length === 1 ? listNames(passed) : `${passed.length} services`;
   const uncheckedCount = passed.filter((service) => isLeftUnchecked(drill, service)).length;
   const hasWriters = passed.some((service) => sumFigures(listEncounters(drill, service)).lost !== null);
@@ -205,19 +230,32 @@ export function describeDrill(drill: ServiceDrill): DrillHeadline {
   return drill.phase === 'waiting' ? describeWaiting(drill) : describeProgress(drill);
 }
 
+/** The services that the drill starts are restarted too. */
+function describeRestarts({ drill: { criteria, repetition }, stopped }: ServiceDrillPlan): string | null {
+  const targets = repetition?.failures.flatMap((each) => (isRestart(each) ? each.serviceNames : []));
+  const names = [...(criteria.restarted ?? []), ...(stopped?.accepted ?? [])].filter(
+    (name) => !criteria.traffic?.includes(name) && (targets?.includes(name) ?? true),
+  );
+  if (names.length === 0) return null;
+  const pronoun = chooseVerb(names, 'it', 'them');
+  return `${formatList(names)} will be stopped and killed, as in a deploy and a crash, and the drill starts ${pronoun} again each time.`;
+}
+
 /** Returns the sentences that the user confirms before a drill. `risk` names the producers that can lose records. */
 export function describePlan(plan: ServiceDrillPlan): { readonly summary: string; readonly risk: string | null } {
   const { drill, stopped: { accepted = [], unaccepted = [] } = {} } = plan;
   const services = drill.services.filter(({ presence }) => presence !== 'absent');
-  const kinds = formatList(
-    drill.repetition?.failures.map(nameFailure) ?? drill.kinds.map((kind) => kindWords[kind].noun),
-  );
+  const ofBrokers =
+    drill.repetition?.failures.filter((each) => !isRestart(each)).map(nameFailure) ??
+    drill.kinds.filter((kind) => !isRestartKind(kind)).map((kind) => kindWords[kind].noun);
   const names = formatList(services.map(({ name }) => name));
   const makesTraffic = drill.criteria.traffic?.some((name) => !unaccepted.includes(name)) ?? false;
   const idle = makesTraffic ? [] : services.filter(({ hadTraffic }) => !hadTraffic);
   const mayGrow = drill.repetition === undefined && (accepted.length > 0 || services.some((each) => !each.hadTraffic));
   const summary = joinSentences([
-    `The drill takes ${services.length === 0 ? 'your services' : names} through ${kinds}.`,
+    ofBrokers.length > 0 &&
+      `The drill takes ${services.length === 0 ? 'your services' : names} through ${formatList(ofBrokers)}.`,
+    describeRestarts(plan),
     drill.upcoming.length > 0 &&
       `That takes ${describeTimeLeft(drill)}${mayGrow ? ', or more once all services have traffic' : ''}.`,
     accepted.length > 0 &&

@@ -1,6 +1,6 @@
 // Gives the one reason for a service's verdict, and for an undecided service, the one step that would decide it.
 
-import type { DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
+import { isRestartKind, type DrilledService, type ServiceDrill } from '../../contract/service-drill.ts';
 import type { ComparisonObstacle } from '../../contract/unanswered-inputs.ts';
 import { formatList } from '../../core/text/format.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
@@ -30,6 +30,17 @@ const obstacleWords: Readonly<Record<ComparisonObstacle, string>> = {
   irregular: 'has results that match its inputs neither by key nor by count, as with a filter or an aggregation',
   tooLarge: 'had too many records for a comparison of its inputs with its results',
   unreadable: 'has results that could not be read back, for example because retention or compaction removed some',
+  checkFails: 'has a check that kept failing',
+  checkHangs: 'has a check that did not finish within 30 s',
+  checkMatchesNothing: 'has a check that printed the id of none of its inputs',
+};
+
+const checkStep = 'Give it a check in the project file, which prints the id of each result that it has stored.';
+const obstacleSteps: Partial<Record<ComparisonObstacle, string>> = {
+  tooLarge: 'Drill it with less traffic.',
+  checkFails: 'Correct the check. Its error is in the output of the service.',
+  checkHangs: 'Make the check faster, and let it ask for no input.',
+  checkMatchesNothing: 'Let the check print one id for each result, and set match to the place of that id in an input.',
 };
 
 const acceptanceStep = 'Leave it unchecked if you verify its results in another way.';
@@ -57,9 +68,11 @@ export function describeUntested(drill: ServiceDrill, service: DrilledService): 
   return service.presence === 'ended' ? describeEnding(drill, service) : 'no traffic';
 }
 
-function describeUncompared({ inputs, obstacle, writtenTopics }: DrilledService): string {
+function describeUncompared({ inputs, obstacle, writtenTopics, hasCheck }: DrilledService): string {
   if (inputs?.uncomparedTopics)
     return `has no results that match its inputs from ${formatList(inputs.uncomparedTopics)}`;
+  if (hasCheck && obstacle === 'irregular')
+    return 'has a check that does not print exactly the ids of its inputs, as with a filter, or with ids that were used before';
   const reason = obstacle ?? (writtenTopics.length === 0 ? 'noResults' : 'irregular');
   return obstacleWords[reason];
 }
@@ -94,9 +107,12 @@ function describeMissing(drill: ServiceDrill, service: DrilledService, cause: Mi
       ];
     }
     case 'unmet': {
-      const kinds = formatList(listUnmetKinds(drill, service).map((kind) => kindWords[kind].noun));
+      const unmet = listUnmetKinds(drill, service);
+      const kinds = formatList(unmet.map((kind) => kindWords[kind].noun));
       return [
-        `did not meet ${kinds} at all its leaders and coordinators`,
+        unmet.every(isRestartKind)
+          ? `was not seen to work both before and after ${kinds}`
+          : `did not meet ${kinds} at all its leaders and coordinators`,
         'Give it a few records per second for the whole drill.',
       ];
     }
@@ -106,10 +122,9 @@ function describeMissing(drill: ServiceDrill, service: DrilledService, cause: Mi
           'has no known process, so Highwater cannot tell which writes are its results',
           'Give its producer the client id of its consumer. If it writes nothing to Kafka, leave it unchecked.',
         ];
-      return [
-        describeUncompared(service),
-        service.obstacle === 'tooLarge' ? 'Drill it with less traffic.' : acceptanceStep,
-      ];
+      if (service.obstacle === 'noResults' && drill.criteria.restarted?.includes(service.name))
+        return [describeUncompared(service), `${checkStep} ${acceptanceStep}`];
+      return [describeUncompared(service), (service.obstacle && obstacleSteps[service.obstacle]) ?? acceptanceStep];
     case 'partial':
       return ['went through only the repeated failures', 'Run a whole drill for a verdict.'];
   }

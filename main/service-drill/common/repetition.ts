@@ -1,9 +1,16 @@
 // Selects the failures of a drill that are worth repeating: those behind its red and undecided cells.
 
-import type { DrilledFailure, DrilledService, DrillRepetition, ServiceDrill } from '../../contract/service-drill.ts';
+import {
+  toPlannedFailure,
+  type DrilledFailure,
+  type DrilledService,
+  type DrillRepetition,
+  type PlannedFailure,
+  type ServiceDrill,
+} from '../../contract/service-drill.ts';
 import { listEncounters } from './figures.ts';
 import { listFindings } from './findings.ts';
-import { isTested, judgeService, listUnmetKinds } from './verdict.ts';
+import { isAimedAt, isTested, judgeService, listUnmetKinds } from './verdict.ts';
 
 function listDecidingFailures(drill: ServiceDrill, service: DrilledService): DrilledFailure[] {
   const harmful = listFindings(drill, service, listEncounters(drill, service))
@@ -12,19 +19,26 @@ function listDecidingFailures(drill: ServiceDrill, service: DrilledService): Dri
   // A service that has failed by not coming back has missed every later failure because of that.
   const mayMeetThem = isTested(service) && !service.isUnobservable && judgeService(drill, service) !== 'failed';
   const unmet = mayMeetThem && drill.problem === null ? listUnmetKinds(drill, service) : [];
-  return [...harmful, ...drill.failures.filter(({ kind }) => unmet.includes(kind))];
+  return [...harmful, ...drill.failures.filter((each) => unmet.includes(each.kind) && isAimedAt(each, service))];
 }
 
 /** Returns null if there is nothing to repeat. */
 export function planRepetition(drill: ServiceDrill): DrillRepetition | null {
   if (drill.phase !== 'over') return null;
   const deciding = drill.services.map((service) => ({ name: service.name, own: listDecidingFailures(drill, service) }));
-  const alike = Map.groupBy(drill.failures, ({ kind, brokerIds }) => `${kind} ${brokerIds.join()}`);
-  const failures = [...alike.values()].flatMap((same) => {
+  const identify = (failure: PlannedFailure): string => JSON.stringify(toPlannedFailure(failure));
+  const needed = [...Map.groupBy(drill.failures, identify).values()].flatMap((same) => {
     const [first] = same;
     const names = deciding.filter(({ own }) => same.some((each) => own.includes(each))).map(({ name }) => name);
     const isNeeded = names.length > 0 || same.some(({ unattributedLost }) => unattributedLost !== undefined);
-    return first !== undefined && isNeeded ? { kind: first.kind, brokerIds: first.brokerIds, names } : [];
+    return first !== undefined && isNeeded ? { ...toPlannedFailure(first, names), names } : [];
   });
+  // A restart that the drill repeated for some of its services is covered by the first one.
+  const failures = needed.filter(
+    (failure, index) =>
+      !needed
+        .slice(0, index)
+        .some((earlier) => identify(toPlannedFailure(earlier, failure.names)) === identify(failure)),
+  );
   return failures.length === 0 ? null : { drillId: drill.drillId, failures };
 }

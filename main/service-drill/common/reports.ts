@@ -1,7 +1,12 @@
 // Renders a drill of the user's services as JSON, as JUnit XML and as a page. No report holds the content of a record.
 
 import type { DeclaredService } from '../../contract/declared-services.ts';
-import type { ComparedDrill, DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
+import {
+  toPlannedFailure,
+  type ComparedDrill,
+  type DrilledService,
+  type ServiceDrill,
+} from '../../contract/service-drill.ts';
 import { none, type Interval } from '../../core/interval.ts';
 import { formatBrokerEngine } from '../../core/settings/broker-engine.ts';
 import { formatDuration } from '../../core/text/format.ts';
@@ -10,13 +15,13 @@ import { escapeMarkup } from '../../results/words/escape-markup.ts';
 import { formatReportTime, renderReportPage } from '../../results/words/report-page.ts';
 import type { DrillCell } from './cells.ts';
 import { listChanges, nameServices, type DrillChange } from './changes.ts';
-import { describeProfile } from './failure-words.ts';
+import { describeProfile, nameKind } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
 import { isLeftUnchecked, lacksComparison } from './findings.ts';
 import { describeDrill } from './headline.ts';
 import { explainVerdict, findDoubt } from './reasons.ts';
 import { buildDrillTable } from './table.ts';
-import { countUnattributedLost, isTested, judgeDrill, judgeService } from './verdict.ts';
+import { appliesTo, countUnattributedLost, isTested, judgeDrill, judgeService } from './verdict.ts';
 
 export const formatCell = ({ text, detail }: DrillCell): string =>
   [text || 'Unharmed', detail].filter(Boolean).join(', ');
@@ -43,7 +48,11 @@ export function summarizeDrill(drill: ServiceDrill) {
   const toBounds = (figure: Interval | null) => figure && { least: figure.least, most: figure.most };
   const services = buildDrillTable({ drill, previous: null }).rows.map(({ service, verdict }) => {
     const isMeasured = verdict !== 'notTested';
-    const { waitedMs, ...counts } = sumFigures(isMeasured ? listEncounters(drill, service) : []);
+    const encounters = isMeasured ? listEncounters(drill, service) : [];
+    const { waitedMs, ...counts } = sumFigures(encounters);
+    const timeouts = encounters.flatMap(
+      ({ session, failure }) => (failure.kind === 'deploy' && session?.timeoutMs) || [],
+    );
     const { lost, duplicated, fetchedAgain, withoutResult, rejected } = counts;
     return {
       name: service.name,
@@ -57,9 +66,15 @@ export function summarizeDrill(drill: ServiceDrill) {
       withoutResult,
       rejected: lost && (rejected ?? none),
       waitedMs: toBounds(waitedMs),
+      derivedDeployPauseMs: timeouts.length === 0 ? null : Math.max(...timeouts),
     };
   });
-  const failures = drill.failures.map(({ kind, brokerIds, state, runIds }) => ({ kind, brokerIds, state, runIds }));
+  const failures = drill.failures.map((each) => ({
+    brokerIds: [],
+    ...toPlannedFailure(each),
+    state: each.state,
+    runIds: each.runIds,
+  }));
   const summary = `${title} ${detail}`.trim();
   return {
     verdict: judgeDrill(drill),
@@ -81,10 +96,12 @@ function renderJunit(drill: ServiceDrill): string {
   const { columns, rows } = buildDrillTable({ drill, previous: null });
   const outcomes = { passed: null, failed: 'failure', undecided: 'error', notTested: 'skipped' } as const;
   const tests = rows.flatMap(({ service, cells }) =>
-    columns.map(({ kind, title }, index) => {
+    columns.map(({ kind }, index) => {
+      const title = nameKind(kind);
       const verdict = judgeService(drill, service, kind);
       // A service that was named must be tested.
-      const outcome = verdict === 'notTested' && drill.criteria.names.length > 0 ? 'error' : outcomes[verdict];
+      const isRequired = drill.criteria.names.length > 0 && appliesTo(drill, service, kind);
+      const outcome = verdict === 'notTested' && isRequired ? 'error' : outcomes[verdict];
       const cell = cells[index];
       const message = cell ? formatCell(cell) : '';
       const reason = [explainVerdict(drill, service), findDoubt(drill, service)?.step].filter(Boolean).join(' ');

@@ -1,6 +1,13 @@
 // Builds the table of a drill of the user's services: a row for each service, and a column for each kind of failure.
 
-import type { ComparedDrill, DrilledService, FailureKind, ServiceDrill } from '../../contract/service-drill.ts';
+import {
+  isRestart,
+  isRestartKind,
+  type ComparedDrill,
+  type DrilledService,
+  type FailureKind,
+  type ServiceDrill,
+} from '../../contract/service-drill.ts';
 import { formatList, plural } from '../../core/text/format.ts';
 import { buildCell, type DrillCell } from './cells.ts';
 import { kindWords, nameBrokers } from './failure-words.ts';
@@ -37,16 +44,17 @@ const labelOrder: readonly (string | null)[] = [failed, undecided, partialLabel,
 export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable {
   const columns = drill.kinds.map((kind) => {
     const brokerIds = [...drill.failures, ...drill.upcoming].flatMap((each) =>
-      each.kind === kind ? each.brokerIds : [],
+      each.kind === kind && !isRestart(each) ? each.brokerIds : [],
     );
-    return { kind, title: kindWords[kind].title, detail: brokerIds.length === 0 ? '' : nameBrokers(brokerIds) };
+    const detail = isRestartKind(kind) ? 'the service' : brokerIds.length === 0 ? '' : nameBrokers(brokerIds);
+    return { kind, title: kindWords[kind].title, detail };
   });
   const since = drill.repetition ? 'since the repeated drill' : 'since the last whole drill';
   const rows = sortServices(drill).map((service): DrillRow => {
     const before = previous?.services.find(({ name }) => name === service.name);
     const earlier = previous && before ? { drill: previous, service: before } : null;
     const cells = drill.kinds.map((kind) => buildCell({ drill, service }, kind, earlier));
-    const detail = (before && describeChange(service, before, since)) ?? describeTopics(service);
+    const detail = (before && describeChange(service, before, since, drill)) ?? describeTopics(service);
     const verdict = judgeService(drill, service);
     return { service, detail, verdict, label: labelVerdict(drill, service, verdict), cells };
   });
@@ -77,7 +85,12 @@ function describeTopics({ readTopics, writtenTopics }: DrilledService): string {
   return readTopics.length === 0 ? `writes ${name(writtenTopics)}` : `${name(readTopics)} → ${name(writtenTopics)}`;
 }
 
-function describeChange(service: DrilledService, before: DrilledService, since: string): string | undefined {
+function describeChange(
+  service: DrilledService,
+  before: DrilledService,
+  since: string,
+  { criteria }: ServiceDrill,
+): string | undefined {
   const formatAcks = (acks: number): string => (acks === -1 ? 'all' : String(acks));
   for (const { topic, acks, isIdempotent } of service.producers) {
     const earlier = before.producers.filter((each) => each.topic === topic);
@@ -90,5 +103,6 @@ function describeChange(service: DrilledService, before: DrilledService, since: 
   }
   const hasProcesses = service.processIds.length > 0 && before.processIds.length > 0;
   const isRestarted = hasProcesses && service.processIds.every((id) => !before.processIds.includes(id));
-  return isRestarted ? `restarted ${since}` : undefined;
+  // A drill that restarts a service always changes its processes.
+  return isRestarted && !criteria.restarted?.includes(service.name) ? `restarted ${since}` : undefined;
 }

@@ -1,6 +1,14 @@
 // Decides the verdicts of a drill of the user's services. A service passes only if the drill saw it do its work.
 
-import type { DrilledFailure, DrilledService, FailureKind, ServiceDrill } from '../../contract/service-drill.ts';
+import {
+  isRestart,
+  isRestartKind,
+  type DrilledFailure,
+  type DrilledService,
+  type FailureKind,
+  type PlannedFailure,
+  type ServiceDrill,
+} from '../../contract/service-drill.ts';
 import { listEncounters } from './figures.ts';
 import { isLeftUnchecked, lacksComparison, listFindings } from './findings.ts';
 
@@ -33,20 +41,37 @@ const hasEndedInDrill = ({ ending }: DrilledService): boolean => ending?.kind ==
 export const isTested = (service: DrilledService): boolean =>
   service.hadTraffic && (service.presence === 'present' || hasEndedInDrill(service));
 
+/** Whether a kind of failure applies to a service. A drill restarts only the services that Highwater runs. */
+export const appliesTo = ({ criteria }: ServiceDrill, { name }: DrilledService, kind: FailureKind): boolean =>
+  !isRestartKind(kind) || criteria.restarted?.includes(name) === true;
+
+/** Whether a failure can affect a service. */
+export const isAimedAt = (failure: PlannedFailure, { name }: DrilledService): boolean =>
+  !isRestart(failure) || failure.serviceNames.includes(name);
+
+const findVariant = (failure: PlannedFailure) => (isRestart(failure) ? failure.aim : failure.brokerIds[0]);
+
+/** Returns the moments at which a whole drill kills a service. */
+function listAims({ readTopics, writtenTopics }: DrilledService) {
+  return [...(writtenTopics.length > 0 ? ['writes'] : []), ...(readTopics.length > 0 ? ['commit'] : [])];
+}
+
 /** In a repetition, a service must meet the failures that are repeated because of it. */
 export function hasMet(drill: ServiceDrill, service: DrilledService, kind: FailureKind): boolean {
   if (service.metKinds.includes(kind)) return true;
-  if (drill.repetition === undefined) return false;
-  const met = listEncounters(drill, service, kind).filter(({ wasMet }) => wasMet);
-  const required = drill.repetition.failures.filter((each) => each.kind === kind && each.names.includes(service.name));
-  return (
-    met.length > 0 && required.every((each) => met.some(({ failure }) => failure.brokerIds[0] === each.brokerIds[0]))
+  if (drill.repetition === undefined && !isRestartKind(kind)) return false;
+  const met = listEncounters(drill, service, kind).flatMap(({ wasMet, failure }) =>
+    wasMet ? [findVariant(failure)] : [],
   );
+  const repeated = drill.repetition?.failures.filter((each) => each.kind === kind && each.names.includes(service.name));
+  const required = repeated?.map(findVariant) ?? (kind === 'kill' ? listAims(service) : []);
+  return met.length > 0 && required.every((variant) => met.some((each) => each === variant));
 }
 
 export function listUnmetKinds(drill: ServiceDrill, service: DrilledService): FailureKind[] {
   const isRequired = (kind: FailureKind): boolean =>
-    drill.repetition?.failures.some((each) => each.kind === kind && each.names.includes(service.name)) ?? true;
+    drill.repetition?.failures.some((each) => each.kind === kind && each.names.includes(service.name)) ??
+    appliesTo(drill, service, kind);
   return drill.kinds.filter((kind) => isRequired(kind) && !hasMet(drill, service, kind));
 }
 
@@ -83,7 +108,7 @@ export function findMissingEvidence(drill: ServiceDrill, service: DrilledService
 export function judgeService(drill: ServiceDrill, service: DrilledService, kind?: FailureKind): ServiceVerdict {
   const [worst] = listFindings(drill, service, listEncounters(drill, service, kind));
   if (worst?.weight === 'fails') return 'failed';
-  if (!isTested(service)) return 'notTested';
+  if (!isTested(service) || (kind !== undefined && !appliesTo(drill, service, kind))) return 'notTested';
   return worst?.weight === 'doubt' || findMissingEvidence(drill, service, kind) !== null ? 'undecided' : 'passed';
 }
 

@@ -15,17 +15,19 @@ const rateWindowMs = 1000;
 export function createBacklogTest(
   inputs: readonly TimedInput[],
   healthy: readonly TimedInput[],
+  timeErrorMs = 0,
 ): (missing: TimedInput) => boolean {
   const latencies = healthy.flatMap(({ input }) => latencyOf(input) ?? []).sort((one, other) => one - other);
   const usualMs = Math.max(0, latencies[Math.floor(latencies.length / 2)] ?? 0);
   const oldestAcceptedMs = largestOf(inputs.map(findLeastAgeWhenAccepted));
   const resultTimes = inputs.flatMap(({ input }) => input.resultMs ?? []).sort((one, other) => one - other);
   const countResults = (fromMs: number, untilMs: number): number =>
-    countAtMost(resultTimes, untilMs) - countAtMost(resultTimes, fromMs - rateWindowMs);
+    countAtMost(resultTimes, untilMs) - countAtMost(resultTimes, fromMs - rateWindowMs - timeErrorMs);
   const peak = largestOf(resultTimes.map((atMs) => countResults(atMs, atMs)));
 
   return ({ input, handledFromMs, handledByMs }) => {
-    const mayBeTooOld = Math.max(0, handledByMs - input.writtenMs) + usualMs + ageToleranceMs >= oldestAcceptedMs;
+    const mayBeTooOld =
+      Math.max(0, handledByMs - input.writtenMs) + timeErrorMs + usualMs + ageToleranceMs >= oldestAcceptedMs;
     // A limit with fixed windows lets twice its rate pass around the end of a window.
     return mayBeTooOld || 2 * countResults(handledFromMs, handledByMs) >= peak;
   };

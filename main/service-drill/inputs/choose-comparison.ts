@@ -12,7 +12,10 @@ export type Judgement = Omit<InputComparison, 'outputTopics'> & {
   readonly isPending: boolean;
 };
 
-type Circumstances = Omit<CountEvidence, keyof CountedLogs> & { readonly inputTopics: readonly string[] };
+type Circumstances = Omit<CountEvidence, keyof CountedLogs> & {
+  readonly inputTopics: readonly string[];
+  readonly timeErrorMs?: number;
+};
 
 /**
  * Keys give the stronger evidence. They miss inputs whose keys repeat, and the loss of one of several results for an input,
@@ -33,9 +36,12 @@ export function chooseComparison(matcher: ResultMatcher, matches: Matches | null
   return missingCount > 0 && (matches.omitsInputs || resultsPerInput > 1) ? byCount : byKey;
 }
 
-function compareByKey(matches: Matches, { periods, effects, readMs }: Circumstances): Judgement | null {
+function compareByKey(
+  matches: Matches,
+  { periods, effects, readMs, timeErrorMs = 0 }: Circumstances,
+): Judgement | null {
   const lostRecords = effects.map(({ failure, lost }) => ({ failure, ...lost }));
-  const judgement = judgeInputs({ ...matches, periods, lostRecords, readMs });
+  const judgement = judgeInputs({ ...matches, periods, lostRecords, readMs, timeErrorMs });
   if (judgement === null) return null;
   const { isCertain, failures, overtaken } = judgement;
   const { inputTopics, uncomparedTopics } = matches;

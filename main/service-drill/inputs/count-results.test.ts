@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { InputPlace } from '../../contract/unanswered-inputs.ts';
 import { exactly, none, unknown, upTo } from '../../core/interval.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { countResults, type CountEvidence, type ObservedEffect } from './count-results.ts';
@@ -16,7 +17,7 @@ type Options = Partial<CountEvidence> & { seed?: number; seen?: Record<number, P
 
 function count(service: Service, { keyCount = 7, seed = 1, seen = {}, ...facts }: Options = {}) {
   const random = seededRandom('counts', seed);
-  const [inputs, results] = [[], []] as [Input[], { key: number; atMs: number }[]];
+  const [inputs, results] = [[], []] as [(Input & { place: InputPlace })[], { key: number; atMs: number }[]];
   for (let atMs = 0; atMs < endMs; atMs += 1 + random.below(300)) {
     const failure = periods.find(({ fromMs, untilMs }) => atMs >= fromMs && atMs < untilMs)?.failure ?? null;
     const previous = inputs.at(-1);
@@ -26,7 +27,7 @@ function count(service: Service, { keyCount = 7, seed = 1, seen = {}, ...facts }
       failure,
       order: previous?.failure === failure ? previous.order + 1 : 0,
     };
-    inputs.push(input);
+    inputs.push({ ...input, place: { topic: 'orders', partition: 0, offset: atMs } });
     for (const delayMs of service(input))
       if (atMs + delayMs <= endMs) results.push({ key: input.key, atMs: atMs + delayMs });
   }
@@ -118,4 +119,19 @@ test('no seeded filter passes or is accused', () => {
       true,
     );
   }
+});
+
+test.each([
+  ['were committed at two kills are certain', 5000, true],
+  ['were not yet committed, as with an aggregation of its backlog, are no proof', 0, false],
+])('missing results whose inputs %s', (_, committedMs, isCertain) => {
+  const killed = [5, 6];
+  const withExits = periods.map((period) => {
+    const exit = { wallMs: period.fromMs + 5000, commits: new Map([['orders-0', period.fromMs + committedMs]]) };
+    return { ...period, exits: killed.includes(period.failure) ? [exit] : [] };
+  });
+  const judgement = count(({ failure, order }) => (killed.includes(failure ?? 0) && order < 8 ? [] : [5]), {
+    periods: withExits,
+  });
+  expect([judgement?.isCertain, countsOf(judgement)]).toEqual([isCertain, [0, 0, 0, 0, 0, 8, 8, 0]]);
 });

@@ -4,16 +4,23 @@
 // an input is in progress, and returns to the same floor whenever the service has caught up. A floor that is higher after
 // a failure than before it therefore counts missing results, and a lower one counts further results.
 
-import type { InputComparison, UnansweredInputs } from '../../contract/unanswered-inputs.ts';
+import type { InputComparison, InputPlace, UnansweredInputs } from '../../contract/unanswered-inputs.ts';
 import { resumeMsMax } from '../../core/clients/pauses.ts';
+import { partitionName } from '../../core/ids.ts';
 import { none, sumIntervals, type Interval } from '../../core/interval.ts';
-import { healthyInputsMin, isOnlyInFailures, type FailurePeriod } from './judge-inputs.ts';
+import {
+  healthyInputsMin,
+  isOnlyInFailures,
+  isProvenByExits,
+  type FailurePeriod,
+  type ServiceExit,
+} from './judge-inputs.ts';
 
 type CountedRecord = { readonly key: number; readonly atMs: number };
 
 export type CountedLogs = {
   /** The keys are numbers below `keyCount`. */
-  readonly inputs: readonly CountedRecord[];
+  readonly inputs: readonly (CountedRecord & { readonly place?: InputPlace })[];
   readonly results: readonly CountedRecord[];
   readonly keyCount: number;
   /** The timestamps of the results that name no input, by output topic. */
@@ -45,6 +52,8 @@ type Window = { readonly fromMs: number; readonly untilMs: number };
 /** The failures between two windows in which the service had caught up. */
 type Stretch = {
   readonly periods: readonly FailurePeriod[];
+  /** The floors before these failures. */
+  readonly floors: Int32Array;
   /** The change of each floor that has changed, by key. */
   readonly changes: Map<number, number>;
   /** Whether a floor rose while the brokers were healthy. */
@@ -69,26 +78,34 @@ export function countResults(evidence: CountEvidence): CountJudgement | null {
     stretch,
     ...settleSurplus(stretch, stretches.slice(0, index), evidence.effects, resultsPerInput),
   }));
-  const judged = settled.map(({ stretch, ...further }) => ({ stretch, ...further, ...findDeficit(stretch, evidence) }));
+  const judged = settled.map(({ stretch, ...further }) => ({
+    stretch,
+    ...further,
+    ...findDeficit(stretch, evidence, resultsPerInput),
+  }));
   if (judged.some(({ stretch, deficit }) => deficit > 0 && stretch.hasRisenWhileHealthy)) return null;
 
-  const failures = judged.flatMap(({ stretch, deficit, blamed, surplus, repeated, repeating, hasFurtherResults }) =>
-    stretch.periods.map((period): UnansweredInputs => ({
-      failure: period.failure,
-      count: period === blamed ? deficit : 0,
-      awaited: 0,
-      places: [],
-      ...(hasFurtherResults && { hasFurtherResults }),
-      ...(period === repeating && repeated > 0 && { repeated }),
-      ...(period === blamed && surplus > 0 && { surplus }),
-    })),
+  const failures = judged.flatMap(
+    ({ stretch, deficit, blamed, isAtExit, surplus, repeated, repeating, hasFurtherResults }) =>
+      stretch.periods.map((period): UnansweredInputs => ({
+        failure: period.failure,
+        count: period === blamed ? deficit : 0,
+        awaited: 0,
+        places: [],
+        ...(period === blamed && isAtExit && { isAtExit }),
+        ...(hasFurtherResults && { hasFurtherResults }),
+        ...(period === repeating && repeated > 0 && { repeated }),
+        ...(period === blamed && surplus > 0 && { surplus }),
+      })),
   );
   const hasOtherExplanation =
-    evidence.isTransactional ||
     judged.some(({ hasLateResults }) => hasLateResults) ||
     evidence.unmatchedResults.some((times) => isOnlyInFailures(times, evidence.periods));
-  const rejected = hasOtherExplanation ? [] : judged.filter(({ wasRejected }) => wasRejected);
-  const isCertain = rejected.some(({ blamed }) => evidence.readMs - (blamed?.fromMs ?? Infinity) >= resumeMsMax);
+  const rejected =
+    hasOtherExplanation || evidence.isTransactional ? [] : judged.filter(({ wasRejected }) => wasRejected);
+  const isCertain =
+    (!hasOtherExplanation && isProvenByExits(failures)) ||
+    rejected.some(({ blamed }) => evidence.readMs - (blamed?.fromMs ?? Infinity) >= resumeMsMax);
   return { isCertain, failures, resultsPerInput, mayBecomeCertain: rejected.length > 0 && !isCertain };
 }
 
@@ -120,7 +137,8 @@ function measureStretches(evidence: CountEvidence, windows: readonly Window[], r
     }
     if (checkpoint !== null) {
       const periods = evidence.periods.slice(checkpoint.index, index);
-      stretches.push({ periods, changes: subtract(floors, checkpoint.floors), hasRisenWhileHealthy });
+      const changes = subtract(floors, checkpoint.floors);
+      stretches.push({ periods, floors: checkpoint.floors, changes, hasRisenWhileHealthy });
     }
     checkpoint = { index, floors };
     hasRisenWhileHealthy = false;
@@ -208,15 +226,35 @@ function settleSurplus(
 }
 
 /** Results that the brokers lost already count as lost, and are left out. */
-function findDeficit(stretch: Stretch, { effects }: CountEvidence) {
+function findDeficit(stretch: Stretch, evidence: CountEvidence, resultsPerInput: number) {
+  const { effects } = evidence;
   const missing = stretch.changes.values().reduce((sum, change) => sum + Math.max(0, change), 0);
   const [lost, rejected] = [sumEffects(stretch, effects, 'lost'), sumEffects(stretch, effects, 'rejected')];
   const deficit = Math.max(0, missing - (lost.most ?? lost.least));
   const hasRejections = ({ failure }: FailurePeriod): boolean =>
     effects.some((each) => each.failure === failure && each.rejected.most !== 0);
+  const wasAhead = ({ exits = [] }: FailurePeriod): boolean =>
+    exits.some((exit) => hadCommittedAhead(stretch, exit, evidence, resultsPerInput));
+  const periodOfExit = deficit > 0 ? stretch.periods.find(wasAhead) : undefined;
   return {
     deficit,
-    blamed: stretch.periods.find(hasRejections) ?? stretch.periods[0],
+    isAtExit: periodOfExit !== undefined,
+    blamed: periodOfExit ?? stretch.periods.find(hasRejections) ?? stretch.periods[0],
     wasRejected: deficit > 0 && lost.most !== null && deficit <= (rejected.most ?? rejected.least),
   };
+}
+
+/**
+ * Whether a key that lacks results had more committed inputs than results at an exit. An aggregation that merges its backlog
+ * after a restart also lacks results, but it had written those of all its committed inputs.
+ */
+function hadCommittedAhead(stretch: Stretch, exit: ServiceExit, logs: CountedLogs, resultsPerInput: number): boolean {
+  const balances = new Int32Array(logs.keyCount);
+  for (const { key, place } of logs.inputs)
+    if (place && place.offset < (exit.commits.get(partitionName(place.topic, place.partition)) ?? 0))
+      balances[key] = (balances[key] ?? 0) + resultsPerInput;
+  for (const { key, atMs } of logs.results) if (atMs <= exit.wallMs) balances[key] = (balances[key] ?? 0) - 1;
+  return stretch.changes
+    .entries()
+    .some(([key, change]) => change > 0 && (balances[key] ?? 0) > (stretch.floors[key] ?? 0));
 }

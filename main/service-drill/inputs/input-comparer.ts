@@ -4,15 +4,19 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { ComparisonObstacle, InputComparison } from '../../contract/unanswered-inputs.ts';
+import { isStreamsTopic } from '../../core/partitions/internal-topics.ts';
+import { RecordIds, toPlainId } from '../../drills/program-under-test/record-ids.ts';
+import { SchemaCache, type SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import { pause, waitAtMost } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { RecordCursor } from '../../wire/records/record.ts';
+import type { RecordCursor, StoredRecord } from '../../wire/records/record.ts';
+import type { CheckedResults } from './checked-results.ts';
 import { chooseComparison, type Judgement } from './choose-comparison.ts';
 import type { ObservedEffect } from './count-results.ts';
-import type { FailurePeriod } from './judge-inputs.ts';
+import type { FailurePeriod, ServiceExit } from './judge-inputs.ts';
 import { listLogRanges, partitionName, readCommits, visitRecords, type LogRange } from './read-logs.ts';
 import { countRepeatedResults } from './repeated-results.ts';
-import { ResultMatcher } from './result-matcher.ts';
+import { ResultMatcher, type InputRecord } from './result-matcher.ts';
 
 export type ComparedService = {
   readonly name: string;
@@ -22,14 +26,23 @@ export type ComparedService = {
   readonly outputTopics: readonly string[];
   readonly effects: readonly ObservedEffect[];
   readonly isTransactional: boolean;
+  /** The failures during which the service was undisturbed. */
+  readonly otherFailures?: readonly number[];
+  /** The exits that the drill caused, by the number of their failure. */
+  readonly exits?: ReadonlyMap<number, readonly ServiceExit[]>;
+  /** If this is set, its ids are the results, and the output topics are not read. */
+  readonly check?: CheckedResults | null;
 };
 
 export type InputComparerOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
+  readonly registry?: SchemaRegistryProvider;
   /** A service with more inputs and results than this is not compared. */
   readonly recordsMax?: number;
 };
+
+type CheckedInput = { readonly input: Omit<InputRecord, 'key'>; readonly record: StoredRecord };
 
 type Reading = (Judgement & InputComparison) | ComparisonObstacle;
 
@@ -42,9 +55,6 @@ const retryMs = 500;
 /** The last comparison waits for late results in steps of this length, until none arrives and the rest are overdue. */
 const lateResultsMs = 12_000;
 const lateResultStepsMax = 10;
-
-/** Kafka Streams keeps its own state in these topics. */
-const isStreamsTopic = (topic: string): boolean => /-(changelog|repartition)$/.test(topic);
 
 export class InputComparer {
   readonly #options: InputComparerOptions;
@@ -96,6 +106,7 @@ export class InputComparer {
     service: ComparedService,
     { isLast, signal }: { readonly isLast: boolean; readonly signal: AbortSignal },
   ): Promise<InputComparison | ComparisonObstacle> {
+    if (!isLast && service.check?.obstacle === 'checkHangs') return service.check.obstacle;
     const wasComparable = this.#comparable.has(service.name);
     let reading = await this.#readInTurn(service, signal);
     if (isLast && wasComparable && reading === 'irregular') {
@@ -119,7 +130,7 @@ export class InputComparer {
   async #readInTurn(service: ComparedService, signal: AbortSignal): Promise<Reading> {
     const attempt = this.#latestReading.then(() => this.#retry(signal, () => this.#read(service, signal)));
     this.#latestReading = attempt;
-    const reading = (await attempt) ?? 'unreadable';
+    const reading = (await attempt) ?? service.check?.obstacle ?? 'unreadable';
     if (typeof reading === 'string') this.#comparable.delete(service.name);
     else this.#comparable.add(service.name);
     return reading;
@@ -154,10 +165,12 @@ export class InputComparer {
   async #read(service: ComparedService, signal: AbortSignal): Promise<Reading> {
     const { client, clock, recordsMax = defaultRecordsMax } = this.#options;
     const startOffsets = this.#startOffsets;
-    const outputTopics = service.outputTopics.filter((topic) => !isStreamsTopic(topic) && !topic.startsWith('__'));
+    const { check = null } = service;
+    const writtenTopics = service.outputTopics.filter((topic) => !isStreamsTopic(topic) && !topic.startsWith('__'));
+    const outputTopics = check === null ? writtenTopics : [];
     // A topic that the service both writes and reads, such as a retry topic, holds results.
-    const readTopics = service.inputTopics.filter((topic) => !isStreamsTopic(topic) && !outputTopics.includes(topic));
-    if (outputTopics.length === 0) return 'noResults';
+    const readTopics = service.inputTopics.filter((topic) => !isStreamsTopic(topic) && !writtenTopics.includes(topic));
+    if (outputTopics.length === 0 && check === null) return 'noResults';
     if (readTopics.length === 0) return 'irregular';
     if (startOffsets === null) return 'unreadable';
     const startOf = (range: LogRange): number => startOffsets.get(partitionName(range)) ?? 0;
@@ -167,6 +180,10 @@ export class InputComparer {
     // In this order, the outputs include the results of all commits, and the inputs include those of all results.
     const commits = await readCommits(client, service.groupIds);
     const readMs = clock.wallMs();
+    await check?.refresh();
+    if (check?.obstacle === 'checkHangs') return check.obstacle;
+    // A locked table, for example, may be readable at the next attempt.
+    if (check?.obstacle) throw new Error('the check failed');
     const outputLogs = await listLogRanges(client, outputTopics);
     const inputLogs = await listLogRanges(client, readTopics);
     if (outputLogs.some((log) => log.from > startOf(log) || log.until < startOf(log))) return 'unreadable';
@@ -188,15 +205,24 @@ export class InputComparer {
         if (bytes <= bytesMax) throw error;
         return false;
       });
+    const periods = this.#periods
+      .filter(({ failure }) => !service.otherFailures?.includes(failure))
+      .map((period) => ({ ...period, exits: service.exits?.get(period.failure) ?? [] }));
+    const checkedInputs: CheckedInput[] = [];
     for (const range of inputs) {
       const { topic, partition } = range;
       const [start, committed] = [startOf(range), commits.get(partitionName(range)) ?? 0];
       await visit(range, (record) => {
         const { offset, timestamp: writtenMs } = record;
         const status = offset < start ? 'earlier' : offset < committed ? 'committed' : 'uncommitted';
-        matcher.addInput({ topic, partition, offset, writtenMs, status, key: toText(record.key()) });
+        const input = { topic, partition, offset, writtenMs, status } as const;
+        if (check === null) matcher.addInput({ ...input, key: toText(record.key()) });
+        else checkedInputs.push({ input, record: record.toRecord() });
       });
+      if (bytes > bytesMax) return 'tooLarge';
     }
+    if (check !== null && !(await this.#matchChecked(matcher, check, checkedInputs, periods)))
+      return 'checkMatchesNothing';
     for (const range of outputs) {
       const isComplete = await visit(range, (record, isOpen) => {
         const parts = [record.key(), record.value(), ...record.headers().map(({ value }) => value)];
@@ -205,12 +231,50 @@ export class InputComparer {
       if (bytes > bytesMax) return 'tooLarge';
       if (!isComplete) return 'unreadable';
     }
-    const [matches, periods] = [matcher.finish(), this.#periods];
+    const matches = matcher.finish();
     this.#repeatedResults.set(service.name, matches && countRepeatedResults(matcher.resultTimes, periods));
     const { effects, isTransactional } = service;
-    const circumstances = { periods, effects, isTransactional, readMs, inputTopics: readTopics };
+    const timeErrorMs = check?.resolutionMs ?? 0;
+    const circumstances = { periods, effects, isTransactional, readMs, timeErrorMs, inputTopics: readTopics };
     const judgement = chooseComparison(matcher, matches, circumstances);
     return judgement === null ? 'irregular' : { ...judgement, outputTopics };
+  }
+
+  /** Gives the matcher the inputs with their ids, and the results of those ids. Returns false if no input has a result. */
+  async #matchChecked(
+    matcher: ResultMatcher,
+    check: CheckedResults,
+    inputs: readonly CheckedInput[],
+    periods: readonly FailurePeriod[],
+  ): Promise<boolean> {
+    const { clock, registry = () => null } = this.#options;
+    const ids = new RecordIds(check.match, new SchemaCache(registry, clock));
+    const writtenTimes = new Map<string, number[]>();
+    for (const [topic, own] of Map.groupBy(inputs, ({ input }) => input.topic)) {
+      const readIds = await ids.prepare(
+        topic,
+        own.map(({ record }) => record),
+      );
+      for (const { input, record } of own) {
+        const [key = null] = readIds(input.partition, record).map(toPlainId);
+        matcher.addInput({ ...input, key, isKeyTaken: key !== null && check.wasPresent(key, input.writtenMs) });
+        if (key === null) continue;
+        const times = writtenTimes.get(key) ?? [];
+        times.push(input.writtenMs);
+        writtenTimes.set(key, times);
+      }
+    }
+    let hasResults = false;
+    for (const [id, times] of writtenTimes)
+      for (const atMs of check.dateResults(
+        id,
+        times.sort((one, other) => one - other),
+        periods,
+      )) {
+        matcher.addStoredResult(id, atMs);
+        hasResults = true;
+      }
+    return hasResults;
   }
 }
 

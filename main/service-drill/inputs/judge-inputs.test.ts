@@ -190,3 +190,36 @@ describe('in seeded drills', () => {
     expect(listAccused('drops', () => dropsIn(0, 2, 4, 7))).toEqual(seeds);
   });
 });
+
+describe('an aimed kill', () => {
+  /** At each of these failures, the service is killed directly after it has committed one input. */
+  function killAt(failures: readonly number[], service: Service, isLost: boolean): InputEvidence {
+    const evidence = evidenceOf(service);
+    const [own = [], ...others] = evidence.partitions;
+    const last = periods.map(({ failure, fromMs }) =>
+      failures.includes(failure) ? own.find(({ writtenMs }) => writtenMs > fromMs + 10_000) : undefined,
+    );
+    const withExits = periods.map((period, index) => {
+      const exit = { wallMs: period.fromMs + 10_000, commits: new Map([['orders-0', (last[index]?.offset ?? 0) + 1]]) };
+      return { ...period, exits: last[index] === undefined ? [] : [exit] };
+    });
+    const inputs = own.map((input) => (isLost && last.includes(input) ? { ...input, resultMs: null } : input));
+    return { ...evidence, periods: withExits, partitions: [inputs, ...others] };
+  }
+  const relay = keeps(() => true);
+
+  test('is certain if one input is lost in each of two, and a doubt after only one', () => {
+    expect(judgeInputs(killAt([7], relay, true))).toMatchObject({ isCertain: false });
+    const judgement = judgeInputs(killAt([7, 8], relay, true));
+    expect([judgement?.isCertain, countsOf(judgement)]).toEqual([true, [0, 0, 0, 0, 0, 0, 0, 1, 1]]);
+  });
+
+  test('accuses neither a filter, nor a service that skips other inputs after its restart', () => {
+    const filter = keeps(({ number }) => number % 20 > 0);
+    expect(judgeInputs(killAt([7, 8], filter, true))).toBeNull();
+    const skipsOld = keeps(({ failure, ageMs }) => (failure ?? 0) < 7 || ageMs < 5000);
+    const judgement = judgeInputs(killAt([7, 8], skipsOld, false));
+    expect(judgement?.isCertain).toBe(false);
+    expect(judgement?.failures.filter(({ isAtExit }) => isAtExit)).toEqual([]);
+  });
+});

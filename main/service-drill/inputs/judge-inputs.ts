@@ -1,13 +1,26 @@
 // Decides which inputs a service left without a result in each failure, and whether that is certain. The module does
 // no I/O.
 
-import { inputPlacesMax, type InputComparison } from '../../contract/unanswered-inputs.ts';
+import { inputPlacesMax, type InputComparison, type UnansweredInputs } from '../../contract/unanswered-inputs.ts';
+import { partitionName } from '../../core/ids.ts';
 import { createBacklogTest } from './backlog.ts';
 import { estimateChance } from './chance.ts';
 import { countAtMost, largestOf, latencyOf, timeInputs, type MatchedInput, type TimedInput } from './input-timing.ts';
 
+/** An exit that the drill caused, with the offsets that were committed then, by the partition's name. */
+export type ServiceExit = { readonly wallMs: number; readonly commits: ReadonlyMap<string, number> };
+
 /** The wall-clock times of a failure, from its start until the recovery. */
-export type FailurePeriod = { readonly failure: number; readonly fromMs: number; readonly untilMs: number };
+export type FailurePeriod = {
+  readonly failure: number;
+  readonly fromMs: number;
+  readonly untilMs: number;
+  readonly exits?: readonly ServiceExit[];
+};
+
+/** A filter can skip the last input before one exit by chance, but not before two, and nowhere else. */
+export const isProvenByExits = (failures: readonly UnansweredInputs[]): boolean =>
+  failures.filter(({ isAtExit }) => isAtExit).length >= 2;
 
 export type LostResults = { readonly failure: number; readonly least: number; readonly most: number | null };
 
@@ -22,6 +35,8 @@ export type InputEvidence = {
   readonly lostRecords: readonly LostResults[];
   /** When the outputs were read. */
   readonly readMs: number;
+  /** A result may have been written this much later than its time says. */
+  readonly timeErrorMs?: number;
 };
 
 export type InputJudgement = Pick<InputComparison, 'isCertain' | 'failures'> & {
@@ -51,8 +66,11 @@ const chanceOfBurstsMax = 0.002;
 export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
   const { periods, lostRecords, readMs } = evidence;
   const timed = evidence.partitions.flatMap((own) => timeInputs(skipUnread(own, periods)));
+  const atExits = new Map(evidence.partitions.flatMap((own) => listMissingAtExits(own, periods)));
   // An input counts only after a later one has a result. Until then, the service may merely be slow.
-  const inputs = timed.filter(({ handledByMs }) => handledByMs < Infinity).map((each) => place(each, periods));
+  const inputs = timed
+    .filter(({ handledByMs }) => handledByMs < Infinity)
+    .map((each) => place(each, periods, atExits.get(each.input)));
   const overtaken = inputs.filter(({ input }) => input.resultMs === null);
   const longestOvertakenMs = largestOf(inputs.map(({ input, handledByMs }) => (input.resultMs ?? 0) - handledByMs));
   const missing = overtaken.filter(({ handledByMs }) => readMs - handledByMs >= overdueMsMin + 2 * longestOvertakenMs);
@@ -64,7 +82,7 @@ export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
     input.resultMs === null && handledByMs === Infinity && readMs - handledFromMs > slowestMs;
   if (timed.some(isAbandoned)) return null;
 
-  const mayBeSkipped = createBacklogTest(inputs, healthy);
+  const mayBeSkipped = createBacklogTest(inputs, healthy, evidence.timeErrorMs);
   const byPeriod = Map.groupBy(missing, ({ period }) => period);
   const overtakenByPeriod = Map.groupBy(overtaken, ({ period }) => period);
   const judged = periods.map((period) => {
@@ -77,16 +95,30 @@ export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
     const places = listed.map(({ input: { topic, partition, offset } }) => ({ topic, partition, offset }));
     const distances = own.flatMap((each) => (mayBeSkipped(each) ? [] : each.distanceMs)).sort((a, b) => a - b);
     const burst = { startMs: findStartDistance(own), distances: distances.slice(most ?? Infinity) };
-    return { entry: { failure, count, awaited, places }, burst };
+    const isAtExit = overtakenByPeriod.get(period)?.some(({ input }) => atExits.has(input)) === true;
+    const entry: UnansweredInputs = { failure, count, awaited, places, ...(isAtExit && { isAtExit }) };
+    return { entry, burst };
   });
+  const failures = judged.map(({ entry }) => entry);
+  const bursts = judged.flatMap(({ burst }) => (burst.distances.length > 0 ? burst : []));
   const isCertain =
     !evidence.hasOtherInputs &&
     !evidence.unmatchedResults.some((times) => isOnlyInFailures(times, periods)) &&
-    isBeyondChance(
-      inputs,
-      judged.flatMap(({ burst }) => (burst.distances.length > 0 ? burst : [])),
-    );
-  return { isCertain, failures: judged.map(({ entry }) => entry), overtaken: overtaken.length };
+    (isProvenByExits(failures.filter(({ awaited }) => awaited === 0)) || isBeyondChance(inputs, bursts));
+  return { isCertain, failures, overtaken: overtaken.length };
+}
+
+/** Returns the last committed inputs before each exit, as far as they have no result. Takes one partition. */
+function listMissingAtExits(inputs: readonly MatchedInput[], periods: readonly FailurePeriod[]) {
+  const name = inputs[0] === undefined ? '' : partitionName(inputs[0].topic, inputs[0].partition);
+  // If two exits have the same inputs, the earlier one must be the last entry.
+  return periods.toReversed().flatMap((period) =>
+    (period.exits ?? []).flatMap(({ commits }) => {
+      const committed = inputs.filter(({ offset }) => offset < (commits.get(name) ?? 0));
+      const missing = committed.slice(committed.findLastIndex(({ resultMs }) => resultMs !== null) + 1);
+      return missing.map((input) => [input, period] as const);
+    }),
+  );
 }
 
 /** A new consumer starts at the end of its partition by default, and so commits past inputs that it has never read. */
@@ -95,9 +127,11 @@ function skipUnread(inputs: readonly MatchedInput[], periods: readonly FailurePe
   return (inputs[first]?.resultMs ?? Infinity) < (periods[0]?.fromMs ?? Infinity) ? inputs.slice(first) : inputs;
 }
 
-function place(timed: TimedInput, periods: readonly FailurePeriod[]): PlacedInput {
+function place(timed: TimedInput, periods: readonly FailurePeriod[], periodOfExit?: FailurePeriod): PlacedInput {
   const { handledFromMs, handledByMs } = timed;
-  const period = periods.find(({ fromMs, untilMs }) => handledFromMs <= untilMs && handledByMs >= fromMs - inFlightMs);
+  const period =
+    periodOfExit ??
+    periods.find(({ fromMs, untilMs }) => handledFromMs <= untilMs && handledByMs >= fromMs - inFlightMs);
   if (period === undefined) return { ...timed, period: null, distanceMs: Infinity };
   // A failure first hits the inputs that are written as it begins, or if the service lags, those that it handles then.
   const distanceMs = Math.min(...[timed.input.writtenMs, handledFromMs].map((atMs) => Math.abs(atMs - period.fromMs)));

@@ -8,7 +8,7 @@ export type ResultTimes = { readonly firstMs: readonly number[]; readonly repeat
 /** With fewer results outside the failures, nothing shows that the service writes only one for each input. */
 const healthyResultsMin = 10;
 
-/** Returns a count for each period, or null if the service may write several results for an input by design. */
+/** Returns a count for each failure's number, or null if the service may write several results for an input by design. */
 export function countRepeatedResults(
   { firstMs, repeatedMs }: ResultTimes,
   periods: readonly FailurePeriod[],
@@ -16,5 +16,7 @@ export function countRepeatedResults(
   const isWithin = (atMs: number, { fromMs, untilMs }: FailurePeriod): boolean => atMs >= fromMs && atMs <= untilMs;
   const isHealthy = (atMs: number): boolean => !periods.some((period) => isWithin(atMs, period));
   if (firstMs.filter(isHealthy).length < healthyResultsMin || repeatedMs.some(isHealthy)) return null;
-  return periods.map((period) => repeatedMs.filter((atMs) => isWithin(atMs, period)).length);
+  const counts = Array.from({ length: (periods.at(-1)?.failure ?? -1) + 1 }, () => 0);
+  for (const period of periods) counts[period.failure] = repeatedMs.filter((atMs) => isWithin(atMs, period)).length;
+  return counts;
 }

@@ -10,6 +10,8 @@ import type { InputEvidence } from './judge-inputs.ts';
 export type InputRecord = InputPlace & {
   readonly key: string | null;
   readonly writtenMs: number;
+  /** Set if a result with its key existed before it was written, so that the key does not identify it. */
+  readonly isKeyTaken?: boolean;
   /** Inputs from before the drill and uncommitted ones only explain results and reveal repeated keys. */
   readonly status: 'earlier' | 'committed' | 'uncommitted';
 };
@@ -47,17 +49,27 @@ export class ResultMatcher {
   /** Covers only the results that name exactly one input, whose key no other input has. */
   readonly resultTimes = { firstMs: [] as number[], repeatedMs: [] as number[] };
 
-  addInput({ key, ...input }: InputRecord): void {
+  addInput({ key, isKeyTaken = false, ...input }: InputRecord): void {
     const isUsable = key !== null && key !== '' && key.length <= keyLengthMax;
-    this.#inputs.push({ ...input, use: isUsable ? this.#useKey(key, input.topic) : null });
+    this.#inputs.push({ ...input, use: isUsable ? this.#useKey(key, input.topic, isKeyTaken) : null });
   }
 
   /** `parts` are the result's key, value and header values. A result in an open transaction may still be aborted. */
   addResult(topic: string, parts: readonly (string | null)[], atMs: number, isOpen = false): void {
-    const uses = listPossibleIds(parts.filter((part) => part !== null)).flatMap((id) => this.#keys.get(id) ?? []);
+    const ids = listPossibleIds(parts.filter((part) => part !== null));
+    this.#add(topic, ids, parts[0] === null, atMs, isOpen);
+  }
+
+  /** Takes a result outside Kafka, which names exactly one input. */
+  addStoredResult(id: string, atMs: number): void {
+    this.#add('', [id], false, atMs, false);
+  }
+
+  #add(topic: string, ids: readonly string[], hasNoKey: boolean, atMs: number, isOpen: boolean): void {
+    const uses = ids.flatMap((id) => this.#keys.get(id) ?? []);
     for (const use of uses) use.resultMs = Math.min(atMs, use.resultMs ?? Infinity);
     const [named, other] = new Set(uses);
-    this.#results.push({ key: named?.number ?? (parts[0] === null ? 0 : null), atMs });
+    this.#results.push({ key: named?.number ?? (hasNoKey ? 0 : null), atMs });
     if (named !== undefined && other === undefined && !named.isRepeated && !isOpen) {
       const isRepeated = named.resultTopics.includes(topic);
       this.resultTimes[isRepeated ? 'repeatedMs' : 'firstMs'].push(atMs);
@@ -100,14 +112,14 @@ export class ResultMatcher {
     const unmatchedResults = [...this.#unmatched.values()];
     const keptCount = this.#inputs.filter(({ use }) => use !== null && use.resultMs !== null).length;
     const byKey = {
-      inputs: this.#inputs.map(({ use, writtenMs }) => ({ key: use?.number ?? 0, atMs: writtenMs })),
+      inputs: this.#inputs.map((place) => ({ key: place.use?.number ?? 0, atMs: place.writtenMs, place })),
       results: this.#results.filter((each): each is KeptResult & { readonly key: number } => each.key !== null),
       keyCount: this.#keys.size + 1,
       unmatchedResults,
     };
     const withoutKey = ({ atMs }: KeptResult) => ({ key: 0, atMs });
     const together = {
-      inputs: byKey.inputs.map(withoutKey),
+      inputs: byKey.inputs.map((each) => ({ ...each, key: 0 })),
       results: this.#results.map(withoutKey),
       keyCount: 1,
       unmatchedResults: [],
@@ -115,10 +127,10 @@ export class ResultMatcher {
     return keptCount >= uniqueShareMin * this.#inputs.length ? [byKey, together] : [together];
   }
 
-  #useKey(key: string, topic: string): KeyUse {
+  #useKey(key: string, topic: string, isTaken: boolean): KeyUse {
     const known = this.#keys.get(key);
     const use = known ?? { number: this.#keys.size + 1, topic, isRepeated: false, resultMs: null, resultTopics: [] };
-    use.isRepeated = known !== undefined;
+    use.isRepeated = known !== undefined || isTaken;
     this.#sharesKeysAcrossTopics ||= use.topic !== topic;
     this.#keys.set(key, use);
     return use;

@@ -1,7 +1,7 @@
 <!-- The table of a drill, with a row for each service and a column for each kind of failure. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
-  import type { ComparedDrill } from '../../../../main/contract/service-drill.ts';
+  import { isRestartKind, type ComparedDrill } from '../../../../main/contract/service-drill.ts';
   import { buildDrillTable } from '../../../../main/service-drill/common/table.ts';
   import { getPage } from '../../../state/context.ts';
   import Badge from '../../../ui/Badge.svelte';
@@ -16,6 +16,9 @@
   const { compared, listKey, ontoggle }: Props = $props();
   const { router } = getPage();
   const { columns, rows } = $derived(buildDrillTable(compared));
+  const groups = $derived(
+    Map.groupBy(columns, ({ kind }) => (isRestartKind(kind) ? 'The service restarts' : 'A broker fails')),
+  );
   const verdictTones = { failed: 'lost', undecided: 'plain', passed: 'ok', notTested: 'plain' } as const;
 </script>
 
@@ -27,7 +30,9 @@
         <tr>
           <td class="corner"></td>
           <td class="verdicts"></td>
-          <th class="group" scope="colgroup" colspan={columns.length}>A broker fails</th>
+          {#each groups as [title, own] (title)}
+            <th class="group" scope="colgroup" colspan={own.length}>{title}</th>
+          {/each}
         </tr>
       {/if}
       <tr>

@@ -1,9 +1,10 @@
 // Drills of a shop with four services, for the tests of the page.
 
+import { toPlannedFailure } from '../../../../main/contract/service-drill.ts';
 import type {
   DrilledFailure,
   DrilledService,
-  FailureKind,
+  BrokerFailureKind,
   ServiceDrill,
   ServiceEffect,
 } from '../../../../main/contract/service-drill.ts';
@@ -63,7 +64,12 @@ const services = [
   buildService(3, 'audit', { readTopics: ['refunds'], hadTraffic: false, metKinds: [] }),
 ];
 
-function buildFailure(index: number, kind: FailureKind, lost: number, waitsMs: readonly number[]): DrilledFailure {
+function buildFailure(
+  index: number,
+  kind: BrokerFailureKind,
+  lost: number,
+  waitsMs: readonly number[],
+): DrilledFailure {
   const effects = waitsMs.map((waitedMs, serviceId): ServiceEffect => ({
     serviceId,
     wasMet: true,
@@ -107,7 +113,7 @@ export const plannedDrill: ServiceDrill = {
   phase: 'waiting',
   services: services.map((service) => ({ ...service, metKinds: [], inputs: null })),
   failures: [],
-  upcoming: failedDrill.failures.map(({ kind, brokerIds }) => ({ kind, brokerIds })),
+  upcoming: failedDrill.failures.map((each) => toPlannedFailure(each)),
 };
 
 /** The drill after the fixes, during its last failure. */
