@@ -13,7 +13,7 @@ import { runInBackground } from '../../main/runtime/node/background-program.ts';
 import { listWeakTopics } from '../../main/service-drill/cluster-fitness.ts';
 import { describeDrill, describePlan } from '../../main/service-drill/common/headline.ts';
 import { renderReport, summarizeDrill } from '../../main/service-drill/common/reports.ts';
-import { interruptDrill, judgeDrill } from '../../main/service-drill/common/verdict.ts';
+import { interruptDrill, judgeDrill } from '../../main/service-drill/common/service-verdict.ts';
 import { commands, serviceDrillOptions } from './command-table.ts';
 import { confirmChange, createStdioConsole, printResult, type CommandConsole } from './console.ts';
 import { durationOption } from './duration-option.ts';

@@ -6,13 +6,13 @@ import type { LeaderFailure } from '../contract/producer-losses.ts';
 import type { BrokerFailure, BrokerFailureKind, ServiceEffect } from '../contract/service-drill.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { listPauseFixes } from '../producers/common/pause-fixes.ts';
-import type { ServiceDrillEnvironment } from './drill-environment.ts';
+import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import type { Attempt } from './failure-runner.ts';
 import { describePauseAdvice } from './pause-advice-text.ts';
 import type { Coverage } from './plan-failures.ts';
 import { ServiceExposure } from './service-exposure.ts';
 import { countUnattributedLoss, selectFigures } from './service-figures.ts';
-import { Trial, type Measurements } from './trial.ts';
+import { FailureTrial, type Measurements } from './failure-trial.ts';
 import type { WatchedService } from './watched-service.ts';
 
 /** A failure lasts at most this long beyond the failover. */
@@ -36,7 +36,7 @@ type Participants = {
   readonly isJudged: (service: WatchedService) => boolean;
 };
 
-export class BrokerTrial extends Trial {
+export class BrokerTrial extends FailureTrial {
   readonly planned: BrokerFailure;
   readonly attempt: Attempt;
   readonly repaired: Promise<void>;

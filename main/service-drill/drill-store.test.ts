@@ -4,7 +4,7 @@ import { exactly } from '../core/interval.ts';
 import { SimulatedWorld } from '../runtime/simulated/simulated-world.ts';
 import { buildDrill } from './common/drills.test-kit.ts';
 import { summarizeDrill } from './common/reports.ts';
-import { buildDrillTable } from './common/table.ts';
+import { buildDrillTable } from './common/result-table.ts';
 import { ServiceDrillStore } from './drill-store.ts';
 
 function openStore(...drills: Partial<ServiceDrill>[]) {

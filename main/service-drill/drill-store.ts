@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ComparedDrill, ServiceDrill } from '../contract/service-drill.ts';
 import { DiskError, type Disk } from '../runtime/runtime.ts';
-import { interruptDrill } from './common/verdict.ts';
+import { interruptDrill } from './common/service-verdict.ts';
 import { upgradeServiceDrill, type StoredServiceDrill } from './upgrade-service-drill.ts';
 
 export const keptDrillsMax = 10;

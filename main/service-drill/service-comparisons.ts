@@ -3,13 +3,13 @@
 import type { DrilledService } from '../contract/service-drill.ts';
 import type { ComparisonObstacle, InputComparison } from '../contract/unanswered-inputs.ts';
 import { none } from '../core/interval.ts';
-import type { ServiceDrillEnvironment } from './drill-environment.ts';
+import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import { CheckedResults } from './inputs/checked-results.ts';
 import type { ObservedEffect } from './inputs/count-results.ts';
 import type { ComparedService } from './inputs/input-comparer.ts';
 import { RestartTrial } from './restarts/restart-trial.ts';
 import type { ServiceWatcher } from './service-watcher.ts';
-import type { Trial } from './trial.ts';
+import type { FailureTrial } from './failure-trial.ts';
 import type { WatchedService } from './watched-service.ts';
 
 type Comparer = ReturnType<ServiceDrillEnvironment['createComparer']>;
@@ -87,7 +87,7 @@ export class ServiceComparisons {
   /** The last comparison waits for late results, so all services are compared at the same time. */
   async compare(
     services: readonly WatchedService[],
-    trials: readonly Trial[],
+    trials: readonly FailureTrial[],
     { isLast }: { readonly isLast: boolean },
   ): Promise<void> {
     const signal = this.#signal;
@@ -100,7 +100,7 @@ export class ServiceComparisons {
     );
   }
 
-  #toCompared(service: WatchedService, trials: readonly Trial[]): ComparedService {
+  #toCompared(service: WatchedService, trials: readonly FailureTrial[]): ComparedService {
     const groupIds = [...service.groups.keys()];
     // The commits of a shared group cover the inputs of all its services.
     const partners = this.#watcher.services.filter(

@@ -7,7 +7,7 @@ import { isDefaultClientId } from '../core/clients/client-libraries.ts';
 import { isOwnToolClientId, isSchemaRegistryWriter } from '../core/clients/own-clients.ts';
 import { partitionName } from '../core/ids.ts';
 import { isClusterHealthy } from './cluster-fitness.ts';
-import type { ClientConnections } from './drill-environment.ts';
+import type { ClientConnections } from './service-drill-environment.ts';
 import { WatchedGroup, WatchedService } from './watched-service.ts';
 
 const isUsersWriter = (view: ClusterView, writer: ProducerView): boolean =>

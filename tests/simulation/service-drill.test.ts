@@ -6,10 +6,10 @@ import type { InputOf } from '../../main/contract/contract.ts';
 import { isRestart, type ServiceDrill } from '../../main/contract/service-drill.ts';
 import { openFailureRunStore } from '../../main/host/failure-runs/failure-runs.ts';
 import { SimulatedCluster, type SimulatedClusterOptions } from '../../main/host/simulation/simulated-cluster.ts';
-import { listChanges } from '../../main/service-drill/common/changes.ts';
+import { listDrillChanges } from '../../main/service-drill/common/changes.ts';
 import { describeDrill, describePlan } from '../../main/service-drill/common/headline.ts';
 import { summarizeDrill } from '../../main/service-drill/common/reports.ts';
-import { buildDrillTable } from '../../main/service-drill/common/table.ts';
+import { buildDrillTable } from '../../main/service-drill/common/result-table.ts';
 import { countReadableRecords } from '../../main/service-drill/inputs/read-logs.ts';
 import { hostSimulatedFailures } from './hosted-failures.ts';
 import { LogWitness } from './statements/log-witness.ts';
@@ -112,7 +112,9 @@ test('a producer with acks=1 fails with the loss that the logs show, and the dri
   });
   expect(describeDrill(drill).detail).toContain(`checkout lost ${lost} acknowledged records. shipping is undecided.`);
   expect(describeDrill(drill).detail).toContain('migration was not tested (ended before the first failure).');
-  expect(listChanges(drill)[0]?.subjects).toMatchObject([{ service: { name: 'checkout' }, action: { kind: 'fix' } }]);
+  expect(listDrillChanges(drill)[0]?.subjects).toMatchObject([
+    { service: { name: 'checkout' }, action: { kind: 'fix' } },
+  ]);
   app.handlers['serviceDrill.leaveUnchecked']({ drillId: drill.drillId, names: ['shipping'], isUnchecked: true });
   expect(verdictsOf(app.handlers['serviceDrill.get']({ drillId: drill.drillId }).drill).shipping).toBe('passed');
   expect((await app.cluster.settle(app.handlers['serviceDrill.plan']({}))).drill.criteria.unchecked).toEqual([
@@ -363,7 +365,7 @@ test('the fix for an unknown library is a sentence, and is not shown as code', a
   await app.write('checkout', { library: 'kafkajs', acks: 1, isIdempotent: false });
   await app.cluster.world.runFor(15_000);
   await app.start({ confirmed: ['checkout'] });
-  expect(listChanges(await app.finish())[0]).toMatchObject({
+  expect(listDrillChanges(await app.finish())[0]).toMatchObject({
     settings: [],
     advice: 'Wait for all in-sync replicas (acks=all, or -1).',
   });

@@ -9,11 +9,11 @@ import { kafkaDefaults } from '../../main/drills/clients/producer-presets.ts';
 import { SimulatedCluster } from '../../main/host/simulation/simulated-cluster.ts';
 import { pause } from '../../main/runtime/pause.ts';
 import { NodeStoppedError } from '../../main/runtime/simulated/node-life.ts';
-import { listChanges, nameServices } from '../../main/service-drill/common/changes.ts';
+import { listDrillChanges, nameServices } from '../../main/service-drill/common/changes.ts';
 import { describePlan } from '../../main/service-drill/common/headline.ts';
 import { summarizeDrill } from '../../main/service-drill/common/reports.ts';
-import { buildDrillTable } from '../../main/service-drill/common/table.ts';
-import { ServiceDrillRun } from '../../main/service-drill/drill-run.ts';
+import { buildDrillTable } from '../../main/service-drill/common/result-table.ts';
+import { ServiceDrillRun } from '../../main/service-drill/service-drill-run.ts';
 import { startDeclaredServices, type SimulatedProcess, type SimulatedProgram } from './declared-services.ts';
 import { hostSimulatedFailures } from './hosted-failures.ts';
 import { Reader } from './statements/readers.ts';
@@ -155,7 +155,7 @@ test('a service that commits before its result is safe fails in a crash, and a r
     ?.inputs?.failures.flatMap(({ places }) => places);
   expect(listed?.map(({ offset }) => offset)).toEqual(missing);
   expect(readCells(drill, 'labeler')).toMatchObject({ deploy: { tone: 'unharmed' }, kill: { tone: 'lost' } });
-  expect(listChanges(drill).find((each) => nameServices(each) === 'labeler')?.observation).toContain(
+  expect(listDrillChanges(drill).find((each) => nameServices(each) === 'labeler')?.observation).toContain(
     'committed before its result was safe',
   );
 

@@ -4,11 +4,11 @@ import type { ComparedDrill } from '../../../main/contract/service-drill.ts';
 import { formatBrokerEngine } from '../../../main/core/settings/broker-engine.ts';
 import { formatDuration } from '../../../main/core/text/format.ts';
 import type { DrillCell } from '../../../main/service-drill/common/cells.ts';
-import { listChanges, nameServices } from '../../../main/service-drill/common/changes.ts';
+import { listDrillChanges, nameServices } from '../../../main/service-drill/common/changes.ts';
 import { describeProfile } from '../../../main/service-drill/common/failure-words.ts';
 import { describeDrill } from '../../../main/service-drill/common/headline.ts';
 import { formatAdvice } from '../../../main/service-drill/common/reports.ts';
-import { buildDrillTable } from '../../../main/service-drill/common/table.ts';
+import { buildDrillTable } from '../../../main/service-drill/common/result-table.ts';
 import { formatTable } from './table.ts';
 import { escapeToOneLine } from './terminal.ts';
 
@@ -35,7 +35,7 @@ export function formatServiceDrill(compared: ComparedDrill): string {
     ['', ...columns.map((each) => each.title)],
     [['', ...columns.map((each) => each.detail)], ...lines],
   );
-  const changes = listChanges(drill).flatMap((change) => {
+  const changes = listDrillChanges(drill).flatMap((change) => {
     const advice = formatAdvice(change);
     return [
       `  ${nameServices(change)}: ${change.observation}`,

@@ -15,7 +15,7 @@ import { exportFailureRun, type ReportSource } from '../../drills/report/export-
 import type { FailureRecorder } from '../../results/recording/failure-recorder.ts';
 import { summarizeFailureRun } from '../../results/words/run-outline.ts';
 import type { Disk } from '../../runtime/runtime.ts';
-import { ServiceDrillArchive } from '../../service-drill/drill-archive.ts';
+import { ServiceDrillArchive } from '../../service-drill/service-drill-archive.ts';
 import type { ClusterViewPublisher } from '../local-cluster/cluster-view-publisher.ts';
 import { FailureRunStore, fitToFile, unknownFailure } from './failure-run-store.ts';
 import { interrupt } from '../../results/episodes/interrupted-result.ts';

@@ -14,8 +14,8 @@ import { LossRecord } from '../../producers/losses/loss-record.ts';
 import { listObservedProducers } from '../../producers/observed-producer-list.ts';
 import type { SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import type { ServiceDrillEnvironment, ServiceHandle } from '../../service-drill/drill-environment.ts';
-import { ServiceDrillService } from '../../service-drill/drill-service.ts';
+import type { ServiceDrillEnvironment, ServiceHandle } from '../../service-drill/service-drill-environment.ts';
+import { ServiceDrillEndpoints } from '../../service-drill/service-drill-endpoints.ts';
 import { FailureRunner, type FailureControl } from '../../service-drill/failure-runner.ts';
 import { InputComparer } from '../../service-drill/inputs/input-comparer.ts';
 import { countReadableRecords } from '../../service-drill/inputs/read-logs.ts';
@@ -72,7 +72,7 @@ export function hostFailures(options: Options) {
     },
     createComparer: () => new InputComparer({ client, clock, registry: options.registry }),
   };
-  const drills = new ServiceDrillService({
+  const drills = new ServiceDrillEndpoints({
     ...environment,
     jobs,
     archive: runs.serviceDrills,

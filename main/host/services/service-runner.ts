@@ -9,7 +9,7 @@ import { ProgramInstances, type ProgramProcess } from '../../drills/program-unde
 import type { ProjectService } from '../../project/project.ts';
 import type { ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
-import type { InstanceEnding } from '../../service-drill/drill-environment.ts';
+import type { InstanceEnding } from '../../service-drill/service-drill-environment.ts';
 import { judgeExit, type ExitOutcome } from './judge-exit.ts';
 import { formatCommand } from './service-consent.ts';
 

@@ -13,9 +13,9 @@ import { capitalize, formatCount } from '../../core/text/format.ts';
 import { toStatedDuration } from '../../results/claims/claim-words.ts';
 import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
 import { describeAbsence, findWorstEncounter, wordFinding } from './finding-words.ts';
-import { isLeftUnchecked, lacksComparison, listFindings, type Finding } from './findings.ts';
+import { isLeftUnchecked, lacksComparison, listServiceFindings, type ServiceFinding } from './service-findings.ts';
 import { describeUntested } from './reasons.ts';
-import { appliesTo, findMissingEvidence, hasMet, isAimedAt, isTested, listUnmetKinds } from './verdict.ts';
+import { appliesTo, findMissingEvidence, hasMet, isAimedAt, isTested, listUnmetKinds } from './service-verdict.ts';
 
 export type DrillCell = {
   /**
@@ -41,8 +41,8 @@ export type DrillCell = {
   readonly records: 'lost' | 'duplicated' | 'withoutResult' | null;
 };
 
-export type Subject = { readonly drill: ServiceDrill; readonly service: DrilledService };
-type Effect = Omit<Finding, 'weight'>;
+export type DrillSubject = { readonly drill: ServiceDrill; readonly service: DrilledService };
+type Effect = Omit<ServiceFinding, 'weight'>;
 
 const tones = { fails: 'lost', doubt: 'undecided', amber: 'degraded' } as const;
 
@@ -51,7 +51,7 @@ function toCell(tone: DrillCell['tone'], text: string, detail?: string, runId?: 
 }
 
 /** Returns the repeats and the pause that are too ordinary to be findings. */
-function listOrdinaryEffects(findings: readonly Finding[], encounters: readonly Encounter[]): Effect[] {
+function listOrdinaryEffects(findings: readonly ServiceFinding[], encounters: readonly Encounter[]): Effect[] {
   const repeats = encounters.filter(({ possibleRepeats }) => isPositive(possibleRepeats));
   const sessions = encounters.filter(({ session }) => session !== undefined);
   // The observed pause leaves out the session that the drill has ended.
@@ -68,17 +68,17 @@ function listOrdinaryEffects(findings: readonly Finding[], encounters: readonly 
 }
 
 /** `before` is the same service in the previous drill. */
-export function buildCell(subject: Subject, kind: FailureKind, before: Subject | null): DrillCell {
+export function buildCell(subject: DrillSubject, kind: FailureKind, before: DrillSubject | null): DrillCell {
   const { drill, service } = subject;
   const isOwn = (failure: PlannedFailure): boolean => failure.kind === kind && isAimedAt(failure, service);
   const own = drill.failures.filter(isOwn);
   const encounters = listEncounters(drill, service, kind);
-  const findings = listFindings(drill, service, encounters);
+  const findings = listServiceFindings(drill, service, encounters);
   const [worst] = findings;
   const effects = [...findings, ...listOrdinaryEffects(findings, encounters)];
   const labels = effects.map((each) => wordFinding(service, each).label);
   const runId = (findWorstEncounter(effects[0] ?? { kind: 'wait', encounters })?.failure ?? own[0])?.runIds[0];
-  const describe = (finding: Finding, detail = labels[1]): DrillCell => ({
+  const describe = (finding: ServiceFinding, detail = labels[1]): DrillCell => ({
     ...toCell(tones[finding.weight], capitalize(labels[0] ?? ''), detail, runId),
     records: findListedRecords(service, finding),
   });
@@ -117,7 +117,7 @@ const joinDetails = (...details: (string | undefined)[]): string | undefined =>
   details.filter(Boolean).join(', ') || undefined;
 
 /** Returns what keeps the cell of a service that met the failure unharmed from having a check mark. */
-function findCaveat({ drill, service }: Subject, kind: FailureKind): string | undefined {
+function findCaveat({ drill, service }: DrillSubject, kind: FailureKind): string | undefined {
   const missing = findMissingEvidence(drill, service, kind);
   if (missing === 'sharedId' || missing === 'half') return 'not identified';
   if (!lacksComparison(service) && !isLeftUnchecked(drill, service)) return undefined;
@@ -125,13 +125,17 @@ function findCaveat({ drill, service }: Subject, kind: FailureKind): string | un
   return awaitsComparison ? 'not checked yet' : 'not checked';
 }
 
-function findListedRecords({ inputs }: DrilledService, { kind, encounters }: Finding): DrillCell['records'] {
+function findListedRecords({ inputs }: DrilledService, { kind, encounters }: ServiceFinding): DrillCell['records'] {
   if (kind === 'withoutResult') return inputs?.isByCount ? null : kind;
   if (kind === 'duplicated') return encounters.some(({ hasRepeatedResults }) => hasRepeatedResults) ? null : kind;
   return kind === 'lost' ? kind : null;
 }
 
-function describeUnmet({ drill, service }: Subject, kind: FailureKind, encounters: readonly Encounter[]): DrillCell {
+function describeUnmet(
+  { drill, service }: DrillSubject,
+  kind: FailureKind,
+  encounters: readonly Encounter[],
+): DrillCell {
   if (!listUnmetKinds(drill, service).includes(kind)) return toCell('muted', 'Not affected');
   if (service.presence === 'ended') return toCell('undecided', 'Undecided', 'it ended');
   if (service.isUnobservable) return toCell('undecided', 'Undecided', 'reads without a group');
@@ -142,8 +146,8 @@ function describeUnmet({ drill, service }: Subject, kind: FailureKind, encounter
 }
 
 /** Returns a text only if this drill has evidence against what the previous one found. */
-function findImprovement(now: Subject, before: Subject, kind: FailureKind): string | null {
-  const [worst] = listFindings(before.drill, before.service, listEncounters(before.drill, before.service, kind));
+function findImprovement(now: DrillSubject, before: DrillSubject, kind: FailureKind): string | null {
+  const [worst] = listServiceFindings(before.drill, before.service, listEncounters(before.drill, before.service, kind));
   const earlier = sumFigures(worst?.encounters ?? []);
   const encounters = listEncounters(now.drill, now.service, kind);
   const hasEveryResult = encounters.every((each) => each.withoutResult?.most === 0);

@@ -5,10 +5,10 @@ import { formatList, plural } from '../../core/text/format.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
 import { findWorstEncounter, wordFinding } from './finding-words.ts';
-import { isLeftUnchecked, listFindings, type Finding } from './findings.ts';
+import { isLeftUnchecked, listServiceFindings, type ServiceFinding } from './service-findings.ts';
 import { findDoubt, type Doubt } from './reasons.ts';
-import { sortServices } from './table.ts';
-import { isTested } from './verdict.ts';
+import { sortServices } from './result-table.ts';
+import { isTested } from './service-verdict.ts';
 
 export type ChangeAction =
   /** `lossCount` is the number of failures in which the service lost records. */
@@ -52,7 +52,7 @@ function findFix({ producers }: DrilledService, outcome: 'loses' | 'duplicates',
   return { explanation, settings, advice, action: { kind: 'fix', producerKey, lossCount } };
 }
 
-function findEvidence({ inputs }: DrilledService, finding: Finding): ChangeAction | null {
+function findEvidence({ inputs }: DrilledService, finding: ServiceFinding): ChangeAction | null {
   const count = sumFigures(finding.encounters).withoutResult?.least ?? 0;
   const [failureKind, other] = new Set(finding.encounters.map(({ failure }) => failure.kind));
   if (finding.kind === 'withoutResult' && !inputs?.isByCount)
@@ -61,7 +61,7 @@ function findEvidence({ inputs }: DrilledService, finding: Finding): ChangeActio
   return runId === undefined ? null : { kind: 'run', runId };
 }
 
-function adviseOn(service: DrilledService, finding: Finding, predicate: string): Content | null {
+function adviseOn(service: DrilledService, finding: ServiceFinding, predicate: string): Content | null {
   const { kind, encounters } = finding;
   const worst = findWorstEncounter(finding);
   switch (kind) {
@@ -119,7 +119,7 @@ function describeDoubt(
 }
 
 /** Inputs are left without a result for one reason when a broker fails, for another in a deploy, and for a third in a crash. */
-function splitByCause(finding: Finding): Finding[] {
+function splitByCause(finding: ServiceFinding): ServiceFinding[] {
   if (finding.kind !== 'withoutResult') return [finding];
   const byCause = Map.groupBy(finding.encounters, ({ failure }) => (isRestart(failure) ? failure.kind : 'brokers'));
   return [...byCause.values()].map((encounters) => ({ ...finding, encounters }));
@@ -139,10 +139,10 @@ function listEntries(drill: ServiceDrill, service: DrilledService): Entry[] {
     return { ...empty, service, tone, ...content };
   };
   const encounters = listEncounters(drill, service);
-  const findings = listFindings(drill, service, encounters);
+  const findings = listServiceFindings(drill, service, encounters);
   const hasFailed = findings[0]?.weight === 'fails';
   // The fix for a failed service changes its pauses too, so those are left for the next drill.
-  const isListed = ({ kind, weight }: Finding): boolean =>
+  const isListed = ({ kind, weight }: ServiceFinding): boolean =>
     weight === 'fails' || (weight === 'amber' && isTested(service) && (kind !== 'wait' || !hasFailed));
   const entries = findings
     .filter(isListed)
@@ -188,7 +188,7 @@ function describeObservation(entries: readonly Entry[]): string {
 }
 
 /** Certain harm comes first. */
-export function listChanges(drill: ServiceDrill): DrillChange[] {
+export function listDrillChanges(drill: ServiceDrill): DrillChange[] {
   const entries = sortServices(drill).flatMap((service) => listEntries(drill, service));
   const alike = Map.groupBy(entries, ({ tone, cause, explanation, settings, advice, action }) =>
     JSON.stringify([tone, cause, explanation, settings, advice, action?.kind]),

@@ -7,7 +7,7 @@ import { formatCount, formatDuration, formatList, plural } from '../../core/text
 import { formatDuplicates, formatLoss, toStatedDuration } from '../../results/claims/claim-words.ts';
 import { nameFailure, nameOccasion } from './failure-words.ts';
 import { sumFigures, type Encounter } from './figures.ts';
-import type { Finding } from './findings.ts';
+import type { ServiceFinding } from './service-findings.ts';
 
 const absenceWords: Readonly<Record<Absence, string>> = {
   ended: 'exited',
@@ -53,7 +53,7 @@ function listOccasions(encounters: readonly Encounter[]): string {
 /** Both texts begin in lower case. The subject of `predicate` is the service. */
 export function wordFinding(
   service: DrilledService,
-  finding: Omit<Finding, 'weight'>,
+  finding: Omit<ServiceFinding, 'weight'>,
 ): { readonly label: string; readonly predicate: string } {
   const figures = sumFigures(finding.encounters);
   const worst = findWorstEncounter(finding);
@@ -152,7 +152,7 @@ export function wordFinding(
 }
 
 /** Returns the failure that contributed most to a finding. The earliest wins a tie. */
-export function findWorstEncounter({ kind, encounters }: Omit<Finding, 'weight'>): Encounter | undefined {
+export function findWorstEncounter({ kind, encounters }: Omit<ServiceFinding, 'weight'>): Encounter | undefined {
   const measure = (each: Encounter): number => {
     if (kind === 'wait')
       return isUnknown(each.waitedMs) ? findLikelyMs(each.waitedMs) : toStatedDuration(each.waitedMs).valueMs;

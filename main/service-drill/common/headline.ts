@@ -12,10 +12,10 @@ import {
 import { capitalize, formatList, plural } from '../../core/text/format.ts';
 import { describeTimeLeft, kindWords, nameFailure, nameOccasion, nameTargets } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
-import { isLeftUnchecked, listFindings } from './findings.ts';
+import { isLeftUnchecked, listServiceFindings } from './service-findings.ts';
 import { explainVerdict, findDoubt } from './reasons.ts';
-import { sortServices } from './table.ts';
-import { countUnattributedLost, isTested, judgeDrill, judgeService, type ServiceVerdict } from './verdict.ts';
+import { sortServices } from './result-table.ts';
+import { countUnattributedLost, isTested, judgeDrill, judgeService, type ServiceVerdict } from './service-verdict.ts';
 
 export type DrillHeadline = { readonly tone: RunTone; readonly title: string; readonly detail: string };
 
@@ -127,7 +127,9 @@ function describeScope(drill: ServiceDrill): string {
 
 function describeFailed(drill: ServiceDrill): DrillHeadline {
   const [failed, undecided] = [selectByVerdict(drill, 'failed'), selectByVerdict(drill, 'undecided')];
-  const worst = failed.flatMap((service) => listFindings(drill, service, listEncounters(drill, service)).slice(0, 1));
+  const worst = failed.flatMap((service) =>
+    listServiceFindings(drill, service, listEncounters(drill, service)).slice(0, 1),
+  );
   const losesRecords = worst.every(({ kind }) => kind === 'lost' || kind === 'withoutResult');
   const occasions = new Set(
     worst.flatMap(({ encounters }) => encounters.map(({ failure }) => nameOccasion(failure.kind))),

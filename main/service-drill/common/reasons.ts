@@ -6,14 +6,14 @@ import { formatList } from '../../core/text/format.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
 import { listEncounters } from './figures.ts';
 import { wordFinding } from './finding-words.ts';
-import { isLeftUnchecked, listFindings, type Finding, type FindingKind } from './findings.ts';
+import { isLeftUnchecked, listServiceFindings, type ServiceFinding, type FindingKind } from './service-findings.ts';
 import {
   findMissingEvidence,
   judgeService,
   listPossibleHalves,
   listUnmetKinds,
   type MissingEvidence,
-} from './verdict.ts';
+} from './service-verdict.ts';
 
 export type Doubt = {
   readonly cause: FindingKind | MissingEvidence;
@@ -22,7 +22,7 @@ export type Doubt = {
   readonly step: string;
   /** Whether leaving the service unchecked removes this doubt. */
   readonly canBeLeftUnchecked: boolean;
-  readonly finding: Finding | null;
+  readonly finding: ServiceFinding | null;
 };
 
 const obstacleWords: Readonly<Record<ComparisonObstacle, string>> = {
@@ -134,7 +134,7 @@ function describeMissing(drill: ServiceDrill, service: DrilledService, cause: Mi
 export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt | null {
   if (judgeService(drill, service) !== 'undecided') return null;
   const missing = findMissingEvidence(drill, service);
-  const findings = listFindings(drill, service, listEncounters(drill, service));
+  const findings = listServiceFindings(drill, service, listEncounters(drill, service));
   const [finding] = findings;
   // Leaving the service unchecked would not remove a doubt about its sends, so that one has the deciding step.
   const deciding = findings.find(({ kind, weight }) => weight === 'doubt' && !comparisonDoubts.includes(kind));
@@ -165,7 +165,7 @@ export function explainVerdict(drill: ServiceDrill, service: DrilledService): st
   if (verdict === 'notTested') return `${name} was not tested (${describeUntested(drill, service)}).`;
   const doubt = findDoubt(drill, service);
   if (doubt !== null) return `${name} ${doubt.predicate}.`;
-  const findings = listFindings(drill, service, listEncounters(drill, service));
+  const findings = listServiceFindings(drill, service, listEncounters(drill, service));
   const deciding = findings.filter(({ weight }) => weight === findings[0]?.weight);
   const predicates = formatList(deciding.map((each) => wordFinding(service, each).predicate));
   const sentence = `${name} ${findings.length > 0 ? predicates : 'came back after every failure'}.`;

@@ -9,11 +9,11 @@ import {
   type ServiceDrill,
 } from '../../contract/service-drill.ts';
 import { listEncounters } from './figures.ts';
-import { listFindings } from './findings.ts';
-import { isAimedAt, isTested, judgeService, listUnmetKinds } from './verdict.ts';
+import { listServiceFindings } from './service-findings.ts';
+import { isAimedAt, isTested, judgeService, listUnmetKinds } from './service-verdict.ts';
 
 function listDecidingFailures(drill: ServiceDrill, service: DrilledService): DrilledFailure[] {
-  const harmful = listFindings(drill, service, listEncounters(drill, service))
+  const harmful = listServiceFindings(drill, service, listEncounters(drill, service))
     .filter(({ weight }) => weight !== 'amber')
     .flatMap(({ encounters }) => encounters.map(({ failure }) => failure));
   // A service that has failed by not coming back has missed every later failure because of that.

@@ -14,14 +14,14 @@ import { quoteShellWord } from '../../core/text/quote-shell-word.ts';
 import { escapeMarkup } from '../../results/words/escape-markup.ts';
 import { formatReportTime, renderReportPage } from '../../results/words/report-page.ts';
 import type { DrillCell } from './cells.ts';
-import { listChanges, nameServices, type DrillChange } from './changes.ts';
+import { listDrillChanges, nameServices, type DrillChange } from './changes.ts';
 import { describeProfile, nameKind } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
-import { isLeftUnchecked, lacksComparison } from './findings.ts';
+import { isLeftUnchecked, lacksComparison } from './service-findings.ts';
 import { describeDrill } from './headline.ts';
 import { explainVerdict, findDoubt } from './reasons.ts';
-import { buildDrillTable } from './table.ts';
-import { appliesTo, countUnattributedLost, isTested, judgeDrill, judgeService } from './verdict.ts';
+import { buildDrillTable } from './result-table.ts';
+import { appliesTo, countUnattributedLost, isTested, judgeDrill, judgeService } from './service-verdict.ts';
 
 export const formatCell = ({ text, detail }: DrillCell): string =>
   [text || 'Unharmed', detail].filter(Boolean).join(', ');
@@ -158,7 +158,7 @@ function renderHtml(compared: ComparedDrill): string {
     const verdict = `<td class="verdict ${row.verdict}">${row.label ?? ''}</td>`;
     return `<tr><th>${twoLines(row.service.name, row.detail)}</th>${verdict}${cells.join('')}</tr>`;
   });
-  const changes = listChanges(drill).map((each) => {
+  const changes = listDrillChanges(drill).map((each) => {
     const code = each.settings.length === 0 ? '' : `<pre>${escapeMarkup(each.settings.join('\n'))}</pre>`;
     const text = twoLines(each.observation, formatAdvice(each));
     return `<dt class="${each.tone}">${escapeMarkup(nameServices(each))}</dt><dd>${text}${code}</dd>`;

@@ -16,7 +16,7 @@ import type { ObservedEffect } from './count-results.ts';
 import type { FailurePeriod, ServiceExit } from './judge-inputs.ts';
 import { listLogRanges, partitionName, readCommits, visitRecords, type LogRange } from './read-logs.ts';
 import { countRepeatedResults } from './repeated-results.ts';
-import { ResultMatcher, type InputRecord } from './result-matcher.ts';
+import { ResultMatcher, type ComparedInput } from './result-matcher.ts';
 
 export type ComparedService = {
   readonly name: string;
@@ -42,7 +42,7 @@ export type InputComparerOptions = {
   readonly recordsMax?: number;
 };
 
-type CheckedInput = { readonly input: Omit<InputRecord, 'key'>; readonly record: StoredRecord };
+type CheckedInput = { readonly input: Omit<ComparedInput, 'key'>; readonly record: StoredRecord };
 
 type Reading = (Judgement & InputComparison) | ComparisonObstacle;
 

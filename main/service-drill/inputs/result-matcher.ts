@@ -7,7 +7,7 @@ import type { CountedLogs } from './count-results.ts';
 import type { MatchedInput } from './input-timing.ts';
 import type { InputEvidence } from './judge-inputs.ts';
 
-export type InputRecord = InputPlace & {
+export type ComparedInput = InputPlace & {
   readonly key: string | null;
   readonly writtenMs: number;
   /** Set if a result with its key existed before it was written, so that the key does not identify it. */
@@ -32,7 +32,7 @@ type KeyUse = {
   resultTopics: readonly string[];
 };
 type KeptResult = { readonly key: number | null; readonly atMs: number };
-type KeptInput = Omit<InputRecord, 'key'> & { readonly use: KeyUse | null };
+type KeptInput = Omit<ComparedInput, 'key'> & { readonly use: KeyUse | null };
 
 /** A longer key is not kept, so that the number of records limits the memory. */
 const keyLengthMax = 256;
@@ -49,7 +49,7 @@ export class ResultMatcher {
   /** Covers only the results that name exactly one input, whose key no other input has. */
   readonly resultTimes = { firstMs: [] as number[], repeatedMs: [] as number[] };
 
-  addInput({ key, isKeyTaken = false, ...input }: InputRecord): void {
+  addInput({ key, isKeyTaken = false, ...input }: ComparedInput): void {
     const isUsable = key !== null && key !== '' && key.length <= keyLengthMax;
     this.#inputs.push({ ...input, use: isUsable ? this.#useKey(key, input.topic, isKeyTaken) : null });
   }

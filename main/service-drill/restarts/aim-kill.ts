@@ -4,7 +4,7 @@ import type { Restart } from '../../contract/service-drill.ts';
 import type { MessagePart } from '../../core/faults/faults.ts';
 import { buildHoldFault, type BrokerFaultSet } from '../../drills/program-under-test/faults/broker-fault-set.ts';
 import { pause } from '../../runtime/pause.ts';
-import type { ServiceDrillEnvironment } from '../drill-environment.ts';
+import type { ServiceDrillEnvironment } from '../service-drill-environment.ts';
 import type { WatchedService } from '../watched-service.ts';
 import { isStreamsMember } from './leftover-sessions.ts';
 

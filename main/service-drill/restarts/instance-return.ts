@@ -4,7 +4,7 @@ import type { GroupPartitionView } from '../../contract/views.ts';
 import { withEstimate, type Wait } from '../../contract/waits.ts';
 import { partitionName } from '../../core/ids.ts';
 import { atLeast, between } from '../../core/interval.ts';
-import type { ServiceControl } from '../drill-environment.ts';
+import type { ServiceControl } from '../service-drill-environment.ts';
 import type { WatchedGroup, WatchedService } from '../watched-service.ts';
 
 /** A view shows progress up to this much later than it was made. */

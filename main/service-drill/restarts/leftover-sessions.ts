@@ -4,7 +4,7 @@ import { GroupCoordinatorClient } from '../../cluster/groups/group-coordinator.t
 import { describeGroup } from '../../cluster/groups/group-description.ts';
 import type { LeftoverSession } from '../../contract/service-drill.ts';
 import { removeMembers } from '../../drills/program-under-test/group-members.ts';
-import type { ServiceDrillEnvironment } from '../drill-environment.ts';
+import type { ServiceDrillEnvironment } from '../service-drill-environment.ts';
 import type { WatchedService } from '../watched-service.ts';
 
 /** Kafka's default for a classic consumer, and for the brokers' timeouts of all newer kinds of group. */

@@ -2,15 +2,15 @@
 
 import type { DrilledFailure, Restart } from '../../contract/service-drill.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import type { ServiceDrillEnvironment } from '../drill-environment.ts';
+import type { ServiceDrillEnvironment } from '../service-drill-environment.ts';
 import type { Attempt } from '../failure-runner.ts';
 import type { ServiceExit } from '../inputs/judge-inputs.ts';
 import { ServiceExposure } from '../service-exposure.ts';
-import { Trial, type Measurements } from '../trial.ts';
+import { FailureTrial, type Measurements } from '../failure-trial.ts';
 import type { WatchedService } from '../watched-service.ts';
 import { ServiceRestart } from './service-restart.ts';
 
-export class RestartTrial extends Trial {
+export class RestartTrial extends FailureTrial {
   readonly planned: Restart;
   readonly attempt: Attempt;
   readonly repaired: Promise<void>;

@@ -8,7 +8,7 @@ import { atLeast, between, none, sumIntervals, type Interval } from '../../core/
 import { BrokerFaultSet } from '../../drills/program-under-test/faults/broker-fault-set.ts';
 import { pause } from '../../runtime/pause.ts';
 import { findLongestWait } from '../common/figures.ts';
-import type { InstanceEnding, ServiceDrillEnvironment, ServiceHandle } from '../drill-environment.ts';
+import type { InstanceEnding, ServiceDrillEnvironment, ServiceHandle } from '../service-drill-environment.ts';
 import type { ServiceExit } from '../inputs/judge-inputs.ts';
 import { listLogRanges, readCommits } from '../inputs/read-logs.ts';
 import type { WatchedService } from '../watched-service.ts';

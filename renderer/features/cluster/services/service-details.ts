@@ -10,9 +10,9 @@ import { nodeNamerOf } from '../../../../main/core/nodes.ts';
 import { formatPause } from '../../../../main/results/claims/claim-words.ts';
 import { joinCauses, listCauses } from '../../../../main/results/episodes/failure-causes.ts';
 import { findConsumerFailure, isAfterEpisode } from '../../../../main/results/recording/consumer-failure.ts';
-import { listChanges } from '../../../../main/service-drill/common/changes.ts';
+import { listDrillChanges } from '../../../../main/service-drill/common/changes.ts';
 import { explainVerdict } from '../../../../main/service-drill/common/reasons.ts';
-import { judgeService } from '../../../../main/service-drill/common/verdict.ts';
+import { judgeService } from '../../../../main/service-drill/common/service-verdict.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import { isDown } from '../../../state/skip-record.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
@@ -79,7 +79,7 @@ export function findLastDrill(name: string, drills: readonly ServiceDrill[]): La
     if (service === undefined || drill.phase !== 'over' || drill.failures.length === 0) continue;
     const verdict = judgeService(drill, service);
     // The text of a pass can state an amber effect, which must not be green here.
-    const isListed = listChanges(drill).some(({ subjects }) => subjects.some((each) => each.service === service));
+    const isListed = listDrillChanges(drill).some(({ subjects }) => subjects.some((each) => each.service === service));
     const tone = verdict === 'failed' ? 'lost' : verdict === 'passed' && !isListed ? 'ok' : null;
     return { drill, text: explainVerdict(drill, service), tone };
   }

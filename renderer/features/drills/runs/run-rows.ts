@@ -8,7 +8,7 @@ import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
 import type { SavedWhatIf } from '../../../../main/drills/common/what-if/saved-what-if.ts';
 import { summarizeFailureRun } from '../../../../main/results/words/run-outline.ts';
 import { describeDrill } from '../../../../main/service-drill/common/headline.ts';
-import { judgeDrill } from '../../../../main/service-drill/common/verdict.ts';
+import { judgeDrill } from '../../../../main/service-drill/common/service-verdict.ts';
 import { chooseProbeTone } from '../../../state/probe-feed.svelte.ts';
 import { findShownRunState, runStateLabels } from '../drill-words.ts';
 

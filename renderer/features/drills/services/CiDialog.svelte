@@ -3,7 +3,7 @@
   import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
   import { formatList } from '../../../../main/core/text/format.ts';
   import { formatCiCommand, isStartedByFile } from '../../../../main/service-drill/common/reports.ts';
-  import { isTested } from '../../../../main/service-drill/common/verdict.ts';
+  import { isTested } from '../../../../main/service-drill/common/service-verdict.ts';
   import { getPage } from '../../../state/context.ts';
   import CopyButton from '../../../ui/CopyButton.svelte';
   import Dialog from '../../../ui/Dialog.svelte';

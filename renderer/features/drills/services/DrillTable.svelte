@@ -2,7 +2,7 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import { isRestartKind, type ComparedDrill } from '../../../../main/contract/service-drill.ts';
-  import { buildDrillTable } from '../../../../main/service-drill/common/table.ts';
+  import { buildDrillTable } from '../../../../main/service-drill/common/result-table.ts';
   import { getPage } from '../../../state/context.ts';
   import Badge from '../../../ui/Badge.svelte';
   import { toListKey } from './record-lists.ts';

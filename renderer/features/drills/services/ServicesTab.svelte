@@ -1,6 +1,6 @@
 <!-- The tab "Your services": the preview before the first drill, a drill in progress, or its result. -->
 <script lang="ts">
-  import { listChanges } from '../../../../main/service-drill/common/changes.ts';
+  import { listDrillChanges } from '../../../../main/service-drill/common/changes.ts';
   import { toDisplayableError } from '../../../engine/engine-link.ts';
   import { getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
@@ -42,7 +42,7 @@
 <div class="tab">
   {#if request.refusal}<RefusalBox refusal={request.refusal} onretry={reload} />{/if}
   {#if compared}
-    {const changes = $derived(isRunning ? [] : listChanges(compared.drill))}
+    {const changes = $derived(isRunning ? [] : listDrillChanges(compared.drill))}
     <DrillHeadline headline={describeShownDrill(compared.drill)} />
     {#if isRunning && !isStopped}<RunningStage drill={compared.drill} />{/if}
     {#if compared.drill.services.length > 0}<DrillTable {compared} {listKey} ontoggle={toggleList} />{/if}

@@ -12,7 +12,7 @@ import { formatList, plural } from '../../core/text/format.ts';
 import { buildCell, type DrillCell } from './cells.ts';
 import { kindWords, nameBrokers } from './failure-words.ts';
 import { findDoubt } from './reasons.ts';
-import { judgeService, type ServiceVerdict } from './verdict.ts';
+import { judgeService, type ServiceVerdict } from './service-verdict.ts';
 
 export type DrillRow = {
   readonly service: DrilledService;

@@ -25,7 +25,7 @@ export type FindingKind =
 /** `fails` fails the service, `doubt` leaves it undecided, and `amber` lets it pass. */
 export const weights = ['fails', 'doubt', 'amber'] as const;
 
-export type Finding = {
+export type ServiceFinding = {
   readonly kind: FindingKind;
   readonly weight: (typeof weights)[number];
   /** The failures that contribute to it. */
@@ -48,15 +48,19 @@ export const isLeftUnchecked = ({ criteria }: ServiceDrill, service: DrilledServ
   criteria.unchecked.includes(service.name) && (lacksComparison(service) || hasComparisonDoubt(service));
 
 /** Returns the findings with the greatest weight first, and within a weight: losses, stalls, repeats and pauses. */
-export function listFindings(
+export function listServiceFindings(
   drill: ServiceDrill,
   service: DrilledService,
   encounters: readonly Encounter[],
-): Finding[] {
+): ServiceFinding[] {
   const { maxWaitMs, isStrict } = drill.criteria;
   const isCompared = !isLeftUnchecked(drill, service) || service.inputs?.isCertain === true;
   const isUnexplained = ({ hasEveryResult }: Encounter): boolean => !hasEveryResult;
-  const find = (kind: FindingKind, weight: Finding['weight'], applies: (each: Encounter) => boolean): Finding[] => {
+  const find = (
+    kind: FindingKind,
+    weight: ServiceFinding['weight'],
+    applies: (each: Encounter) => boolean,
+  ): ServiceFinding[] => {
     // An interrupted failure leaves every figure without an upper bound, which casts no doubt on the service.
     const own = encounters.filter(
       (each) => applies(each) && (weight !== 'doubt' || each.failure.state !== 'interrupted'),

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import type { DrillCriteria, ServiceDrill } from '../../contract/service-drill.ts';
 import { atLeast, between, exactly, unknown, upTo } from '../../core/interval.ts';
-import { listChanges, nameServices } from './changes.ts';
+import { listDrillChanges, nameServices } from './changes.ts';
 import { buildDrill, type ServiceSketch } from './drills.test-kit.ts';
 import { describeTimeLeft } from './failure-words.ts';
 import { describeDrill } from './headline.ts';
 import { planRepetition } from './repetition.ts';
 import { formatCell, formatCiCommand, renderReport, summarizeDrill } from './reports.ts';
-import { buildDrillTable } from './table.ts';
-import { interruptDrill, judgeDrill } from './verdict.ts';
+import { buildDrillTable } from './result-table.ts';
+import { interruptDrill, judgeDrill } from './service-verdict.ts';
 
 const withCriteria = (criteria: Partial<DrillCriteria>) => ({
   criteria: { names: [], maxWaitMs: null, isStrict: false, unchecked: [], ...criteria },
@@ -245,7 +245,7 @@ test('a repetition leads with a service that shows signs of harm, whose step add
     'Undecided',
     'Partly tested',
   ]);
-  expect(listChanges(drill)).toMatchObject([{ advice: expect.stringContaining('keep trying'), unchecking: null }]);
+  expect(listDrillChanges(drill)).toMatchObject([{ advice: expect.stringContaining('keep trying'), unchecking: null }]);
 });
 
 test('the changes begin with certain harm, share a cause, and leave out an ordinary pause', () => {
@@ -256,7 +256,7 @@ test('the changes begin with certain harm, share a cause, and leave out an ordin
     { name: 'notifier', ...sink },
     { name: 'payments', ...relay({ count: 7 }, certain) },
   ]);
-  const changes = listChanges(drill);
+  const changes = listDrillChanges(drill);
   expect(changes.map((each) => [each.tone, nameServices(each)])).toEqual([
     ['lost', 'payments'],
     ['undecided', 'mailer and notifier'],

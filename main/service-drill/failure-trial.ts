@@ -5,7 +5,7 @@ import type { DrilledFailure, PlannedFailure, ServiceEffect } from '../contract/
 import type { ClusterView } from '../contract/views.ts';
 import { aftermathMs } from '../core/clients/pauses.ts';
 import { unknown } from '../core/interval.ts';
-import type { ServiceDrillEnvironment } from './drill-environment.ts';
+import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import type { Attempt } from './failure-runner.ts';
 import { GapDetector } from './gap-detector.ts';
 import type { LogRange } from './inputs/read-logs.ts';
@@ -18,7 +18,7 @@ const rateLagMs = 2000;
 
 export type Measurements = Pick<DrilledFailure, 'effects' | 'unattributedLost'>;
 
-export abstract class Trial {
+export abstract class FailureTrial {
   abstract readonly planned: PlannedFailure;
   abstract readonly attempt: Attempt;
   /** Resolves when the failure is repaired. It never rejects. */

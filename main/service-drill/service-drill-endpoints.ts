@@ -18,9 +18,9 @@ import { canGrow, healingAdvice, isClusterHealthy, listWeaknesses } from './clus
 import { measureUsualFailureMs } from './common/failure-words.ts';
 import { planRepetition } from './common/repetition.ts';
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
-import type { ServiceDrillArchive } from './drill-archive.ts';
-import type { ServiceDrillEnvironment } from './drill-environment.ts';
-import { ServiceDrillRun } from './drill-run.ts';
+import type { ServiceDrillArchive } from './service-drill-archive.ts';
+import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
+import { ServiceDrillRun } from './service-drill-run.ts';
 import { Coverage, listFailureKinds } from './plan-failures.ts';
 import { planRestarts } from './restarts/plan-restarts.ts';
 import { ServiceWatcher } from './service-watcher.ts';
@@ -36,7 +36,7 @@ type Options = ServiceDrillEnvironment & {
 const listAccepted = (drill: ServiceDrill | undefined): readonly string[] =>
   drill === undefined || drill.criteria.isUncheckedImplied ? [] : drill.criteria.unchecked;
 
-export class ServiceDrillService {
+export class ServiceDrillEndpoints {
   readonly #options: Options;
   #run: ServiceDrillRun | null = null;
 

@@ -15,14 +15,14 @@ import { pause } from '../runtime/pause.ts';
 import { BrokerTrial } from './broker-trial.ts';
 import { isClusterHealthy, isCountingFailure, listWeaknesses, listWeakTopics } from './cluster-fitness.ts';
 import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
-import type { ServiceDrillEnvironment } from './drill-environment.ts';
+import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import { isProvenByExits } from './inputs/judge-inputs.ts';
 import { activeMs, Coverage, planConfirmation } from './plan-failures.ts';
 import { planRepeatedRestart, planRestarts } from './restarts/plan-restarts.ts';
 import { RestartTrial } from './restarts/restart-trial.ts';
 import { ServiceComparisons } from './service-comparisons.ts';
 import { ServiceWatcher } from './service-watcher.ts';
-import type { Trial } from './trial.ts';
+import type { FailureTrial } from './failure-trial.ts';
 import type { WatchedService } from './watched-service.ts';
 
 const pollMs = 400;
@@ -44,7 +44,7 @@ export class ServiceDrillRun {
   readonly #controller = new AbortController();
   readonly #startMs: number;
   readonly #producers = new Map<WatchedService, readonly DrilledProducer[]>();
-  readonly #trials: Trial[] = [];
+  readonly #trials: FailureTrial[] = [];
   readonly #stopCounts = new Map<string, number>();
   #drill: ServiceDrill;
   /** The time of the latest view. The last comparison of inputs can take two minutes, in which no traffic is observed. */
@@ -255,7 +255,7 @@ export class ServiceDrillRun {
     if (!this.#isInterrupted && (await this.#try(planned)).hasGap) this.interrupt(busyProblem);
   }
 
-  async #try(planned: PlannedFailure): Promise<Trial> {
+  async #try(planned: PlannedFailure): Promise<FailureTrial> {
     this.#comparisons.beginFailure(this.#trials.length);
     const isJudged = (service: WatchedService): boolean => this.#services.includes(service);
     const participants = { services: this.#watcher.services, isJudged };
@@ -283,7 +283,7 @@ export class ServiceDrillRun {
   }
 
   /** Waits for the counts of the failure and for the services, and blames those that did not come back. */
-  async #waitForRecovery(trial: Trial): Promise<void> {
+  async #waitForRecovery(trial: FailureTrial): Promise<void> {
     trial.noteRecovery();
     // A result stays open for two minutes while a service is missing, even if that has been known since an earlier failure.
     const expectsOpenResult = this.#trials.some(({ hasAbsence }) => hasAbsence);
@@ -311,7 +311,7 @@ export class ServiceDrillRun {
   }
 
   /** Lets the services work undisturbed, and compares their inputs with their results if that is cheap or needed now. */
-  async #rest(trial: Trial): Promise<void> {
+  async #rest(trial: FailureTrial): Promise<void> {
     const calmSinceMs = Math.min(trial.backSinceMs, this.#nowMs);
     this.#comparisons.endFailure(this.#nowMs - calmSinceMs);
     await this.#watchUnlessInterrupted(calmSinceMs + calmMs - this.#nowMs, () => false);

@@ -10,10 +10,10 @@ import {
   type ServiceDrill,
 } from '../../contract/service-drill.ts';
 import { listEncounters } from './figures.ts';
-import { isLeftUnchecked, lacksComparison, listFindings } from './findings.ts';
+import { isLeftUnchecked, lacksComparison, listServiceFindings } from './service-findings.ts';
 
 export type ServiceVerdict = 'passed' | 'failed' | 'undecided' | 'notTested';
-export type DrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
+export type ServiceDrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
 
 /**
  * The evidence that a pass lacks:
@@ -106,7 +106,7 @@ export function findMissingEvidence(drill: ServiceDrill, service: DrilledService
 
 /** Judges a service on all failures, or on those of one kind. */
 export function judgeService(drill: ServiceDrill, service: DrilledService, kind?: FailureKind): ServiceVerdict {
-  const [worst] = listFindings(drill, service, listEncounters(drill, service, kind));
+  const [worst] = listServiceFindings(drill, service, listEncounters(drill, service, kind));
   if (worst?.weight === 'fails') return 'failed';
   if (!isTested(service) || (kind !== undefined && !appliesTo(drill, service, kind))) return 'notTested';
   return worst?.weight === 'doubt' || findMissingEvidence(drill, service, kind) !== null ? 'undecided' : 'passed';
@@ -115,7 +115,7 @@ export function judgeService(drill: ServiceDrill, service: DrilledService, kind?
 export const countUnattributedLost = ({ failures }: ServiceDrill): number =>
   failures.reduce((sum, { unattributedLost = 0 }) => sum + unattributedLost, 0);
 
-export function judgeDrill(drill: ServiceDrill): DrillVerdict {
+export function judgeDrill(drill: ServiceDrill): ServiceDrillVerdict {
   const verdicts = drill.services.map((service) => judgeService(drill, service));
   if (verdicts.includes('failed') || countUnattributedLost(drill) > 0) return 'failed';
   const lacksNamed = drill.criteria.names.length > 0 && verdicts.includes('notTested');
