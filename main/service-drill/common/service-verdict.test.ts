@@ -108,7 +108,8 @@ test('a drill passes only if a service passed, none is undecided, every named on
   expect(describeDrill(buildDrill([busy, idle]))).toEqual({
     tone: 'ok',
     title: 'shop survived 4 broker failures, and lost no acknowledged record.',
-    detail: 'audit was not tested (no traffic). Deploys and crashes of the services were not tested.',
+    detail:
+      'audit was not tested (no traffic). Deploys and crashes of the services were not tested, because Highwater does not run them. To add those, declare the services in highwater.yaml.',
   });
   const undecided = [
     buildDrill([]),
