@@ -110,7 +110,7 @@ export class ServiceDrillRun {
     }
   }
 
-  /** An exit that the user has asked for says nothing about a service. */
+  /** An exit that the user has requested is no evidence against a service. */
   #watchStops(): void {
     for (const { name } of this.#services) {
       const count = this.#environment.services.find(name)?.stopCount ?? 0;

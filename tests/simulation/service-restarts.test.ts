@@ -1,4 +1,4 @@
-// Drills the deploys and crashes of simulated services, and holds each result to what the services stored.
+// Drills the deploys and crashes of simulated services, and holds each result to their stored ids.
 
 import { expect, test } from 'vitest';
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';

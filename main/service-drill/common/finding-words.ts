@@ -41,7 +41,7 @@ export function describeAbsence({ absence, abandonedPartitions: partitions }: En
   return `${words} ${partitions.length > partitionsNamedMax ? plural(partitions.length, 'partition') : formatList(partitions)}`;
 }
 
-/** Returns the end of a sentence that says when something happened. It is empty if only brokers failed. */
+/** Returns the end of a sentence with the occasions of an effect. It is empty if only brokers failed. */
 function listOccasions(encounters: readonly Encounter[]): string {
   if (!encounters.some(({ failure }) => isRestart(failure))) return '';
   const occasions = encounters.map(({ failure }) =>

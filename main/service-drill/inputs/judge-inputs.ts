@@ -35,7 +35,7 @@ export type InputEvidence = {
   readonly lostRecords: readonly LostResults[];
   /** When the outputs were read. */
   readonly readMs: number;
-  /** A result may have been written this much later than its time says. */
+  /** A result may have been written this much later than its recorded time. */
   readonly timeErrorMs?: number;
 };
 
