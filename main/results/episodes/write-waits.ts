@@ -162,7 +162,13 @@ function narrow(
     obstacle?.wasWriting === true &&
     record.createdMs - exposedFromMs > pauseMsMin + 2 * record.usualGapMsMax &&
     isUnexplained;
-  const hasSign = !isIdle && (areMissing || hasHole || hasEarlierRequest(gap, record));
+  // If the record has outlasted the producer's own timeout, even one missing record before it is a sign.
+  const hasMissedBeat =
+    isOldest &&
+    gap.restMsMax !== null &&
+    waitedMs >= timeoutMs &&
+    record.createdMs - gap.fromMs > 1.5 * record.usualGapMsMax;
+  const hasSign = hasMissedBeat || (!isIdle && (areMissing || hasHole || hasEarlierRequest(gap, record)));
   const durations = { possibleMs: gap.toMs - exposedFromMs, likelyMs };
   const expiry = judgeExpiry(durations, instance.software, timeoutMs, hasSign);
   return {
