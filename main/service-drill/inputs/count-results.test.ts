@@ -135,3 +135,17 @@ test.each([
   });
   expect([judgement?.isCertain, countsOf(judgement)]).toEqual([isCertain, [0, 0, 0, 0, 0, 8, 8, 0]]);
 });
+
+test('the repeats of a crash are explained although an adjacent failure has no upper bound', () => {
+  // The second failure begins as the first ends, so no checkpoint lies between them.
+  const adjacent = periods.map((each) => (each.failure === 4 ? { ...each, untilMs: each.untilMs + 5000 } : each));
+  const seen = { 4: { fetchedAgain: unknown }, 5: { fetchedAgain: upTo(8) } };
+  const judgement = count(({ failure, order }) => (failure === 5 && order < 8 ? [5, 900] : [5]), {
+    periods: adjacent,
+    seen,
+  });
+  expect(judgement?.failures.map(({ repeated = 0, surplus = 0 }) => [repeated, surplus]).slice(4, 6)).toEqual([
+    [0, 0],
+    [8, 0],
+  ]);
+});

@@ -196,8 +196,13 @@ function settleSurplus(
   resultsPerInput: number,
 ) {
   const fetchedAgain = sumEffects(stretch, effects, 'fetchedAgain');
-  const duplicated = sumEffects(stretch, effects, 'duplicated');
-  const repeats = resultsPerInput * (fetchedAgain.most ?? fetchedAgain.least) + (duplicated.most ?? duplicated.least);
+  // A figure without an upper bound must not take away the bounds of the other failures.
+  const allowances = stretch.periods.map((period) => {
+    const { fetchedAgain: again = none, duplicated = none } =
+      effects.find((each) => each.failure === period.failure) ?? {};
+    return { period, count: resultsPerInput * (again.most ?? again.least) + (duplicated.most ?? duplicated.least) };
+  });
+  const repeats = allowances.reduce((sum, { count }) => sum + count, 0);
   const lowered = [...stretch.changes].filter(([, change]) => change < 0);
   const further = lowered.reduce((sum, [, change]) => sum - change, 0);
   const lateMax = fetchedAgain.most === null ? 0 : further - repeats;
@@ -214,11 +219,9 @@ function settleSurplus(
     }
   }
   const repeated = Math.min(further - late, repeats);
-  const hasRefetched = ({ failure }: FailurePeriod): boolean =>
-    effects.some((each) => each.failure === failure && each.fetchedAgain.least > 0);
   return {
     repeated,
-    repeating: stretch.periods.find(hasRefetched) ?? stretch.periods[0],
+    repeating: allowances.toSorted((one, other) => other.count - one.count)[0]?.period,
     surplus: further - late - repeated,
     hasFurtherResults: further > late,
     hasLateResults: late > 0,
