@@ -25,6 +25,8 @@ export type CleanPreview = {
   readonly seeded: readonly string[];
   /** The topics of Kafka Connect, which keep their records. */
   readonly kept: readonly string[];
+  /** The transactional ids with an open transaction in these topics. Absent if there are none. */
+  readonly openTransactions?: readonly string[];
   /** The schema and seed files outside the repository that the user has not accepted yet. */
   readonly risks: readonly string[];
   /** Identifies the file and the topics, so that a confirmation covers only what the preview showed. */
@@ -51,7 +53,8 @@ function listNames(names: readonly string[]): string {
 export const listUnlistedTopics = ({ topics }: CleanPreview): CleanTopic[] => topics.filter((each) => !each.isListed);
 
 /** Returns the consequences, one sentence each. The caller names the topics that the file does not list. */
-export function describeClean({ file, topics, created, seeded, kept }: CleanPreview): string[] {
+export function describeClean(preview: CleanPreview): string[] {
+  const { file, topics, created, seeded, kept, openTransactions = [] } = preview;
   const filled = topics.filter(({ records }) => records > 0).toSorted((a, b) => b.records - a.records);
   const total = filled.reduce((sum, { records }) => sum + records, 0);
   const moved = topics.filter(({ isMoved }) => isMoved).map(({ topic }) => topic);
@@ -68,6 +71,11 @@ export function describeClean({ file, topics, created, seeded, kept }: CleanPrev
         ? []
         : `${topic} is deleted and created again, because ${recreation}. Stop ${clients.length === 0 ? 'its producers and consumers' : listNames(clients)} first, because a running client can stall, fail or skip records in the new topic.`,
     ),
+    ...(openTransactions.length === 0
+      ? []
+      : [
+          `An open transaction loses its first records unless it ends before the deletion, and ${listNames(openTransactions)} ${openTransactions.length === 1 ? 'has' : 'have'} one now.`,
+        ]),
     ...(moved.length === 0 ? [] : [`The replicas of ${listNames(moved)} will be changed to match the file.`]),
     ...(created.length === 0 ? [] : [`${listNames(created)} will be created.`]),
     ...(file === null

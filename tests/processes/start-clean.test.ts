@@ -165,6 +165,7 @@ test('a transaction that stays open is named, and its producer is not fenced', a
   await producer.connect();
   const transaction = await producer.transaction();
   await transaction.send({ topic: 'orders', messages: [{ value: 'open' }] });
+  expect((await reset('--dry-run')).stdout).toContain('and billing has one now');
   expect((await resetNow()).warnings).toEqual([expect.stringContaining('the transaction of billing is still open')]);
   await transaction.commit();
   expect(await valuesOf('orders')).toEqual(['new seed']);

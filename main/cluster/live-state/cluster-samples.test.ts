@@ -143,3 +143,11 @@ it('a group’s sample history has a maximum length, and is deleted when the gro
   samples.add({ brokers: [], groups: [] }, 0, 0);
   expect(samples.groupHistory('billing')).toEqual([]);
 });
+
+it('a move of the offset to a new log start does not count as consumption', () => {
+  const samples = new ClusterSampler();
+  for (const second of [0, 1, 2]) add(samples, second, group(second, 1000));
+  const cleaned = group(900, 1000);
+  const partitions = cleaned.partitions.map((each) => ({ ...each, logStartOffset: 900 }));
+  expect(add(samples, 3, { ...cleaned, partitions })).toMatchObject({ consumedPerSecond: null, timeToDrainMs: null });
+});

@@ -179,8 +179,8 @@ class GroupRateTracker {
   readonly #commitRate = new SteppedCounterRateEstimator();
   readonly #produceRate = new SteppedCounterRateEstimator();
   /**
-   * The rate estimates restart when this key changes. It combines two values from the last sample: the number of
-   * partitions whose offsets were summed, and whether the group had members. Example: `12 true`.
+   * The rate estimates restart when this key changes. It combines the number of partitions whose offsets were summed,
+   * whether the group had members, and the log starts that its positions have not passed. Example: `12 true 0`.
    */
   #sumKey = '';
   /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
@@ -190,19 +190,21 @@ class GroupRateTracker {
     { partitions, members, totalLag, status, judgment }: GroupView,
     nowMs: number,
   ): Pick<GroupMetricsSample, RateField> {
-    let [committed, ends, counted] = [0, 0, 0];
+    let [committed, ends, counted, deleted] = [0, 0, 0, 0];
     for (const each of partitions) {
       const position = getGroupPosition(each);
       if (position === null || each.logEndOffset === null) continue;
       counted += 1;
       committed += position;
       ends += each.logEndOffset;
+      // Start clean and retention move a position to the log start, although the group has read nothing.
+      if (position <= (each.logStartOffset ?? -1)) deleted += each.logStartOffset ?? 0;
     }
     // Discard the earlier samples when the number of partitions changes, because the sum of the group's offsets can
     // then jump and distort the consumption rate. Also discard them when the group gains its first member or loses its
     // last, because an empty group's offsets can be reset.
     const hasMembers = members.length > 0;
-    const sumKey = `${counted} ${hasMembers}`;
+    const sumKey = `${counted} ${hasMembers} ${deleted}`;
     if (sumKey !== this.#sumKey) {
       this.#commitRate.restart();
       this.#produceRate.restart();

@@ -5,10 +5,11 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import type { CleanPreview } from '../../contract/clean-views.ts';
+import { isOpenTransactionState } from '../../contract/endpoints/transactions.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { isExperimentTopic } from '../../contract/ownership.ts';
 import { listServiceWrites, nameWriter } from '../../contract/service-views.ts';
-import type { ClusterView } from '../../contract/views.ts';
+import type { ClusterView, ProducerView } from '../../contract/views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { LinkedProject } from '../linked-project.ts';
@@ -67,6 +68,12 @@ export async function prepareClean(context: PreviewContext): Promise<PreparedCle
   const risks = (project?.origin?.risks ?? [])
     .filter(({ setting, message }) => setting[0] === 'topics' && review.risks.includes(message))
     .map(({ message }) => message);
+  const { transactions } = await context.handlers['transactions.list']({});
+  const openTransactions = transactions
+    .filter(
+      ({ state, partitions }) => isOpenTransactionState(state) && partitions.some(({ topic }) => records.has(topic)),
+    )
+    .map(({ transactionalId }) => transactionalId);
   const shown = [project?.origin?.checksum, risks, plan.topics.map(({ topicId, recreation }) => [topicId, recreation])];
   const preview = {
     file: project && (project.origin?.file ?? 'the uploaded project file'),
@@ -77,6 +84,7 @@ export async function prepareClean(context: PreviewContext): Promise<PreparedCle
     created: created.map(({ name }) => name),
     seeded: listed.filter(({ name, seed }) => seed !== null && !plan.kept.includes(name)).map(({ name }) => name),
     kept: plan.kept,
+    ...(openTransactions.length > 0 && { openTransactions }),
     risks,
     token: digest([shown]),
   };
@@ -116,11 +124,14 @@ export function requireNoCollision(created: readonly string[], remaining: readon
   }
 }
 
-/** Names the clients that read a topic now, and those that have written to it recently and are not known to have exited. */
+/** Names the clients that read a topic now, and its running writers. A writer without a known process counts while it writes. */
 export function listRunningClients(view: ClusterView, topic: string): string[] {
-  const exited = new Set(view.services?.flatMap(({ name, exitedMs }) => (exitedMs === null ? [] : name)));
+  const isRunning = (writer: ProducerView): boolean => {
+    const service = view.services?.find(({ name }) => name === nameWriter(writer));
+    return service === undefined ? writer.recordsPerSecond !== 0 : service.exitedMs === null;
+  };
   const writers = listServiceWrites(view).filter(
-    (each) => each.topic === topic && each.isFinishedCommand !== true && !exited.has(nameWriter(each)),
+    (each) => each.topic === topic && each.isFinishedCommand !== true && isRunning(each),
   );
   const groups = view.groups.filter(
     ({ members, partitions }) => members.length > 0 && partitions.some((each) => each.topic === topic),
