@@ -83,7 +83,7 @@ export function describeClean(preview: CleanPreview): string[] {
       : [
           `The topics get ${settings}${seeded.length === 0 ? '' : `, and the seeds are written to ${listNames(seeded)}`}.`,
         ]),
-    `Groups continue at the new start. ${services}, such as a Streams store, is not cleared.`,
+    `Groups continue at the new start, after any records that they have already fetched. ${services}, such as a Streams store, is not cleared.`,
     `Checkpoints, runs and schemas stay${kept.length === 0 ? '' : `, as do the topics of Kafka Connect (${listNames(kept)})`}.`,
   ];
 }

@@ -173,6 +173,17 @@ export function listLagWarnings(
   return [...(abandoned === null ? [] : [abandoned]), ...listOffsetWarnings(group)];
 }
 
+/**
+ * A member can still be handling records that it fetched before their deletion, as after Start clean. Its partition
+ * therefore counts only if the group is known to have missed records.
+ */
+export function countDeletedUnread(
+  { missedRecords }: Pick<GroupView, 'missedRecords'>,
+  { deletedUnread = 0, memberId }: GroupPartitionView,
+): number {
+  return memberId === null || missedRecords !== undefined ? deletedUnread : 0;
+}
+
 /** Returns the warnings about offsets that are missing or outside the log. */
 export function listOffsetWarnings(
   group: Pick<GroupView, 'partitions' | 'uncommittedPartitions' | 'judgment' | 'missedRecords'>,
@@ -186,7 +197,7 @@ export function listOffsetWarnings(
     const suffix = names.length > namesMax ? ` and ${names.length - namesMax} more` : '';
     if (names.length > 0) warnings.push(sentence(names.slice(0, namesMax).join(', ') + suffix));
   };
-  const deleted = partitions.reduce((sum, { deletedUnread = 0 }) => sum + deletedUnread, 0);
+  const deleted = partitions.reduce((sum, each) => sum + countDeletedUnread(group, each), 0);
   const loss =
     deleted === 1
       ? '1 record was deleted before the group read it'
@@ -195,7 +206,7 @@ export function listOffsetWarnings(
     ({ deletedUnread }) => deletedUnread !== undefined,
     // The lasting count, which `describeMissedRecords` words, includes these records.
     (names) =>
-      group.missedRecords === undefined
+      group.missedRecords === undefined && deleted > 0
         ? `${loss} (${names}). The lag includes deleted records.`
         : `The lag of ${names} includes deleted records.`,
   );

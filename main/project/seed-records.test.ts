@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { assertDefined } from '../core/assert.ts';
 import { nodeDisk } from '../runtime/node/node-disk.ts';
 import { loadProject } from './load-project.ts';
-import { openSeedRecordSource } from './seed-records.ts';
+import { openSeedRecordSource, validateSeed } from './seed-records.ts';
 
 const orderSchema = JSON.stringify({
   type: 'record',
@@ -79,4 +79,13 @@ test.skipIf(process.platform === 'win32')('refuses a seed that is an endless dev
 test('a seed is read in the encoding that it names', async () => {
   const tokyo = Buffer.from([0x93, 0x8c, 0x8b, 0x9e]);
   expect((await readSeed('seed: { file: s.txt, encoding: shift_jis }', tokyo)).records).toEqual(['null 東京']);
+});
+
+test('a record that exceeds the size limit of its topic is found before anything is written', async () => {
+  const text = 'topics:\n  a: { seed: s.jsonl, configs: { max.message.bytes: 200 } }';
+  const read = () => Buffer.from(`{"id":1}\n{"id":2,"text":"${'x'.repeat(4000)}"}\n`);
+  const project = loadProject({ where: 'highwater.yaml', text, read });
+  await expect(validateSeed(project, assertDefined(project.topics[0], 'the topic'))).rejects.toThrow(
+    'is larger than max.message.bytes (200)',
+  );
 });

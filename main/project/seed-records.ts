@@ -89,10 +89,23 @@ export async function openSeedRecordSource(
 export async function validateSeed(project: Project, topic: ProjectTopic): Promise<SeedRecordSource> {
   // The schemas may not be registered yet, and their ids do not affect the validation.
   const unregistered = (schema: ProjectTopicSchema | null) => schema && { ...schema, id: 1 };
-  return openSeedRecordSource(project, topic, {
-    key: unregistered(topic.keySchema),
-    value: unregistered(topic.schema),
-  });
+  const schemas = { key: unregistered(topic.keySchema), value: unregistered(topic.schema) };
+  const records = await openSeedRecordSource(project, topic, schemas);
+  const limit = topic.configs['max.message.bytes'];
+  if (limit === undefined || topic.seed?.kind !== 'file') return records;
+  for await (const record of records()) {
+    if (measureBatchBytes(record) <= Number(limit)) continue;
+    throw buildTopicSeedingError(project, topic, `${record.origin} is larger than max.message.bytes (${limit})`);
+  }
+  return records;
+}
+
+/** A batch has a header of 61 bytes, and a record at least 7 bytes of its own. */
+const batchOverheadBytes = 68;
+
+function measureBatchBytes({ key, value, headers }: SeedRecord): number {
+  const headerBytes = headers.reduce((sum, each) => sum + each.key.length + (each.value?.length ?? 0), 0);
+  return batchOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0) + headerBytes;
 }
 
 function generatedRecords(

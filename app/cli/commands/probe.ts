@@ -51,7 +51,13 @@ export async function run(args: string[]): Promise<number> {
   return exitCodes[failsStrictly ? 'broken' : report.outcome];
 }
 
-/** Returns null after an error, whose usual exit code would mean that the service has broken its guarantee. */
+/** Returns null after an error, whose usual exit code would mean that the program has broken its guarantee. */
+function reportOwnFailure(error: unknown): null {
+  if (!isClusterError(error)) throw error;
+  console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);
+  return null;
+}
+
 async function probeDeclared(
   name: string,
   parsed: ArgumentsOf<'probe'>,
@@ -67,20 +73,14 @@ async function probeDeclared(
     forMs: durationMs(parsed.values.for ?? defaultDuration),
     only: parsed.values.only,
   };
-  try {
-    return await probeService(name, parsed, overrides, printer);
-  } catch (error) {
-    if (!isClusterError(error)) throw error;
-    console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);
-    return null;
-  }
+  return probeService(name, parsed, overrides, printer).catch(reportOwnFailure);
 }
 
 async function probeCommand(
   parsed: ArgumentsOf<'probe'>,
   command: readonly string[],
   printer: ProbePrinter | null,
-): Promise<ProbeResult> {
+): Promise<ProbeResult | null> {
   if (parsed.values.cluster !== undefined || parsed.values.data !== undefined)
     throw new UsageError('--cluster and --data need --service, because a command is probed on a new cluster');
   const plan = planOf(parsed, command);
@@ -115,9 +115,9 @@ async function probeCommand(
     onResult: (result) => printer?.printResult(result),
     onFindings: (findings, results) => printer?.printFindings(findings, results),
     ...(parsed.values.output === true ? { onOutput: (instance, line) => console.error(`${instance}: ${line}`) } : {}),
-  });
+  }).catch(reportOwnFailure);
   end.release();
-  return { report, drill: generateDrillForFirstBug(report, plan, partitions) };
+  return report && { report, drill: generateDrillForFirstBug(report, plan, partitions) };
 }
 
 function promiseOf(parsed: ArgumentsOf<'probe'>): DeliveryGuarantee {

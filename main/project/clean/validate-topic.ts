@@ -21,8 +21,6 @@ export type TopicValidation = {
 
 /** Kafka does not validate a topic whose name exists. */
 const validatedName = 'highwater.validation';
-/** A batch has a header of 61 bytes, and a record at least 7 bytes of its own. */
-const batchOverheadBytes = 68;
 
 /** `existing` is undefined for a topic that does not exist yet. Throws ClusterError. */
 export async function validateTopic(
@@ -99,17 +97,13 @@ function requireWritable({ view, project }: TopicValidation, topic: ProjectTopic
 }
 
 function findRecordProblem(
-  { key, value, headers, partition, timestamp }: SeedRecord,
+  { partition, timestamp }: SeedRecord,
   configs: TopicValidation['defaults'],
   partitions: number | undefined,
   nowMs: number,
 ): string | null {
   if (partition !== null && partitions !== undefined && partition >= partitions)
     return `names partition ${partition}, but the topic has ${plural(partitions, 'partition')}`;
-  const headerBytes = headers.reduce((sum, each) => sum + each.key.length + (each.value?.length ?? 0), 0);
-  const bytes = batchOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0) + headerBytes;
-  if (bytes > Number(configs['max.message.bytes']))
-    return `is larger than max.message.bytes (${configs['max.message.bytes']})`;
   if (timestamp === null || Number(timestamp) < 0 || configs['message.timestamp.type'] === 'LogAppendTime') return null;
   const ageMs = nowMs - Number(timestamp);
   const limit = ageMs >= 0 ? 'message.timestamp.before.max.ms' : 'message.timestamp.after.max.ms';

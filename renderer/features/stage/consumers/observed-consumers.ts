@@ -1,7 +1,7 @@
 // Builds the Consumers view from the brokers' view of a group. Brokers do not know which records were processed, and a
 // connected cluster does not report fetches either.
 
-import { getDisplayedLogEnd, getGroupPosition } from '../../../../main/contract/lag-views.ts';
+import { countDeletedUnread, getDisplayedLogEnd, getGroupPosition } from '../../../../main/contract/lag-views.ts';
 import { nameWriter, type MemberService } from '../../../../main/contract/service-views.ts';
 import type { GroupPartitionView, GroupView } from '../../../../main/contract/views.ts';
 import { nameService } from '../../../../main/results/history/service-trouble.ts';
@@ -53,7 +53,7 @@ export function drawObservedGroup(group: GroupView, topic: string, cluster: Clus
     arrivingPerSecond: rates.get(each.partition) ?? null,
     recentFrom: (each.logEndOffset ?? 0) - (rates.get(each.partition) ?? 0) * fetchReportSeconds,
     stuckAt: each.repeatedFetch?.offset,
-    notes: listNotes(each),
+    notes: listNotes(each, countDeletedUnread(group, each)),
     ...(isOutsideSubject(group, each) && { isUnaffected: true }),
   }));
   const idle = group.members.filter(({ partitionCount }) => partitionCount === 0 && !isShared);
@@ -142,8 +142,8 @@ function describeMember(
   };
 }
 
-function listNotes(partition: GroupPartitionView): StageStatusLabel[] {
-  const { repeatedFetch, deletedUnread, isBeyondEnd, isOld } = partition;
+function listNotes(partition: GroupPartitionView, deletedUnread: number): StageStatusLabel[] {
+  const { repeatedFetch, isBeyondEnd, isOld } = partition;
   const notes: StageStatusLabel[] = [];
   if (repeatedFetch)
     notes.push({
