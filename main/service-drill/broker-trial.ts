@@ -3,7 +3,7 @@
 import type { FailureResultView } from '../contract/episode-views.ts';
 import { toFailureRunId } from '../contract/failure-runs.ts';
 import type { LeaderFailure } from '../contract/producer-losses.ts';
-import type { BrokerFailure, BrokerFailureKind, ServiceEffect } from '../contract/service-drill.ts';
+import type { BrokerFailure, BrokerFailureKind, DrilledFailure, ServiceEffect } from '../contract/service-drill.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { listPauseFixes } from '../producers/common/pause-fixes.ts';
 import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
@@ -43,6 +43,9 @@ export class BrokerTrial extends FailureTrial {
   readonly #exposures: readonly ServiceExposure[];
   readonly #isJudged: Participants['isJudged'];
   #results: readonly FailureResultView[] = [];
+  /** The crashes of each declared service at the start. A result shows an exit only if it caused a gap. */
+  readonly #crashesBefore: ReadonlyMap<string, number>;
+  #crashesAfter: ReadonlyMap<string, number> = new Map();
   #failoverMs = Infinity;
   #workingSinceMs = Infinity;
 
@@ -53,6 +56,7 @@ export class BrokerTrial extends FailureTrial {
     const view = environment.view();
     this.planned = planned;
     this.#isJudged = who.isJudged;
+    this.#crashesBefore = this.#countCrashes();
     this.#exposures = who.services.map((each) => new ServiceExposure(each, brokerIds, view, this.nowMs));
     const outage = {
       brokerIds,
@@ -109,6 +113,15 @@ export class BrokerTrial extends FailureTrial {
     return this.#exposures.some((each) => each.service === service);
   }
 
+  override end(state: Exclude<DrilledFailure['state'], 'running'>): void {
+    super.end(state);
+    this.#crashesAfter = this.#countCrashes();
+  }
+
+  #countCrashes(): ReadonlyMap<string, number> {
+    return new Map(this.environment.listDeclared().map(({ name, crashes }) => [name, crashes]));
+  }
+
   /** Call this once the trial has finished. */
   addTo(coverage: Coverage): void {
     const { planned, repairMs } = this;
@@ -135,12 +148,17 @@ export class BrokerTrial extends FailureTrial {
     return this.#exposures.map((exposure) => {
       const { service } = exposure;
       const { isPauseLong, mayHaveExpired, ...figures } = selectFigures(exposure, this.#results, isComplete);
-      return this.toEffect(service, figures, {
-        ...(isPauseLong && { isPauseLong }),
-        ...(mayHaveExpired && { mayHaveExpired }),
-        wasMet: this.isFinished && exposure.listExposures(this.repairMs).some((each) => each.hasContinued()),
-        waitAdvice: describePauseAdvice(fixes.filter((each) => each.service === service.name)),
-      });
+      const crashes = (this.#crashesAfter.get(service.name) ?? 0) - (this.#crashesBefore.get(service.name) ?? 0);
+      return this.toEffect(
+        service,
+        { ...figures, exitCount: Math.max(figures.exitCount, crashes) },
+        {
+          ...(isPauseLong && { isPauseLong }),
+          ...(mayHaveExpired && { mayHaveExpired }),
+          wasMet: this.isFinished && exposure.listExposures(this.repairMs).some((each) => each.hasContinued()),
+          waitAdvice: describePauseAdvice(fixes.filter((each) => each.service === service.name)),
+        },
+      );
     });
   }
 

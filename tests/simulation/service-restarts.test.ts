@@ -38,12 +38,16 @@ function read({ runtime, bootstrap }: SimulatedProcess, groupId: string, handle:
 }
 
 /** Each service stores the offsets of its inputs, which its check prints. */
-async function launch(names: readonly string[], settings: Readonly<Record<string, object>> = {}) {
+async function launch(
+  names: readonly string[],
+  settings: Readonly<Record<string, object>> = {},
+  kinds: ServiceDrill['kinds'] = ['deploy', 'kill'],
+) {
   const cluster = new SimulatedCluster({ seed: 1, configs: { 'min.insync.replicas': '2' }, firstTopics: { topics } });
   await cluster.settle(cluster.start());
   const stored = Object.fromEntries(names.map((name) => [name, [] as number[]]));
   const store = (name: string) => (offset: number) => void stored[name]?.push(offset);
-  const state = { isFixed: false, fragileStarts: 0 };
+  const state = { isFixed: false, fragileStarts: 0, mustExit: false };
   const programs: Record<string, SimulatedProgram> = {
     intake(process) {
       const [send, { clock }] = [openProducer(process, 'orders'), process.runtime];
@@ -62,6 +66,13 @@ async function launch(names: readonly string[], settings: Readonly<Record<string
       return () => close().then(() => pause(process.runtime.clock, 1000));
     },
     fragile: (process) => (++state.fragileStarts > 1 ? process.exit(1) : read(process, 'fragile', store('fragile'))),
+    // It exits once the test has asked for that.
+    nervous: (process) =>
+      read(process, 'nervous', (offset) => {
+        store('nervous')(offset);
+        if (state.mustExit) process.exit(1);
+        state.mustExit = false;
+      }),
     failing: ({ exit }) => exit(1),
   };
   for (const [name, offsets] of Object.entries(stored))
@@ -76,7 +87,7 @@ async function launch(names: readonly string[], settings: Readonly<Record<string
   await cluster.world.runFor(3000);
   const plan = await cluster.settle(handlers['serviceDrill.plan']({}));
   // The failures of brokers have their own tests, and would take most of the time.
-  const planned: ServiceDrill = { ...plan.drill, kinds: ['deploy', 'kill'] };
+  const planned: ServiceDrill = { ...plan.drill, kinds };
   const drills = runs.serviceDrills.store;
   drills.update(planned);
   const run = new ServiceDrillRun(environment, planned, (drill) => drills.update(drill));
@@ -113,7 +124,7 @@ const summarizeServices = (drill: ServiceDrill) =>
 
 test('sound services pass, and one that does not leave its group gets its derived pause', async () => {
   const app = await launch(['ledger', 'careless'], { ledger: { instances: 2 } });
-  expect(describePlan(app.plan).summary).toContain('intake, ledger and careless will be stopped and killed');
+  expect(describePlan(app.plan).summary).toContain('All of them will also be stopped and killed');
   const drill = await app.finish();
   expect(summarizeServices(drill)).toMatchObject({
     intake: { verdict: 'passed' },
@@ -122,9 +133,8 @@ test('sound services pass, and one that does not leave its group gets its derive
   });
   expect(readCells(drill, 'careless')).toMatchObject({ deploy: { tone: 'degraded' }, kill: { tone: 'unharmed' } });
   const repeats = (app.stored['careless']?.length ?? 0) - new Set(app.stored['careless']).size;
-  const counted = drill.services.find(({ name }) => name === 'careless')?.repeatedResults ?? [];
   expect(repeats).toBeGreaterThan(0);
-  expect(counted.reduce((sum, count) => sum + count, 0)).toBe(repeats);
+  expect(summarizeServices(drill)['careless']?.duplicated?.least).toBe(repeats);
 });
 
 test('a filter and a service whose check keeps failing are undecided', async () => {
@@ -140,6 +150,14 @@ test('a service that does not start again fails', async () => {
   expect(summarizeServices(await app.finish())).toMatchObject({
     fragile: { verdict: 'failed', reason: 'fragile did not start again after a deploy.' },
   });
+});
+
+test('an exit during the failure of a broker is reported, although the service was started again', async () => {
+  const app = await launch(['nervous'], {}, ['crash']);
+  await app.runUntil(({ phase }) => phase === 'failing');
+  app.state.mustExit = true;
+  const changes = listDrillChanges(await app.finish()).map(({ observation }) => observation);
+  expect(changes).toContain('It exited once, and was started again.');
 });
 
 test('a service that commits before its result is safe fails in a crash, and a repetition proves its fix', async () => {
@@ -160,8 +178,11 @@ test('a service that commits before its result is safe fails in a crash, and a r
   );
 
   app.state.isFixed = true;
+  const plan = await app.cluster.settle(app.handlers['serviceDrill.plan']({ repeats: drill.drillId }));
+  expect(describePlan(plan).summary).toMatch(/^labeler will be killed, as in a crash,/);
   await app.cluster.settle(app.handlers['serviceDrill.start']({ repeats: drill.drillId }));
   const repetition = await app.finish();
+  expect(summarizeDrill(repetition).summary).toContain('labeler lost nothing this time.');
   expect(repetition.elapsedMs).toBeLessThan(120_000);
   expect(readCells(repetition, 'labeler', drill)['kill']?.text).toBe(`No result missing, was ${missing.length}`);
 });

@@ -141,8 +141,10 @@ export class ProjectUpdates {
       );
       return { changes: [...done, ...(ofServices?.done ?? [])], warnings: [...refusals, ...(report?.warnings ?? [])] };
     } catch (error) {
-      if (done.length === 0 || !(error instanceof ClusterError || error instanceof NetworkError)) throw error;
-      const message = `${errorMessage(error).replace(/\.$/, '')}. Before that, Apply ${formatList(done)}`;
+      // The notes on how a seed was read are no changes.
+      const made = done.filter((each) => !each.startsWith('read '));
+      if (made.length === 0 || !(error instanceof ClusterError || error instanceof NetworkError)) throw error;
+      const message = `${errorMessage(error).replace(/\.$/, '')}. Before that, Apply ${formatList(made)}`;
       if (error instanceof NetworkError) throw new ClusterError('CLUSTER_UNREACHABLE', message, null, error);
       throw new ClusterError(error.code, message, error.advice, error);
     }

@@ -50,6 +50,7 @@ const waited = {
 
 test.each<[Partial<PauseConditions>, RegExp]>([
   [{ library: 'KafkaJS' }, /^Keep the settings of KafkaJS/],
+  [{ library: 'KafkaJS', activity: 'reads' }, /^No setting has been tested for KafkaJS\.$/],
   [{ library: 'aiokafka', program: 'relay.py' }, /^No setting has been tested for aiokafka\.$/],
   [{ program: 'relay.py' }, /^The brokers did not see its library, so no setting is advised\.$/],
   [{ program: 'relay.mjs' }, /If it is KafkaJS/],

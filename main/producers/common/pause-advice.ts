@@ -110,12 +110,12 @@ function adviseJavaProducer({ isIdempotent, timeoutMs = Infinity }: PauseConditi
   };
 }
 
-function adviseUntested({ software, library, program }: PauseConditions): PauseAdvice {
-  const harm = 'shorter timeouts made it fail sends and lose records.';
-  if (library === 'KafkaJS') return none(`Keep the settings of KafkaJS: ${harm}`);
+function adviseUntested({ software, library, program, activity }: PauseConditions): PauseAdvice {
+  const harm = 'in Highwater’s own tests, shorter timeouts made a producer fail sends and lose records.';
+  if (library === 'KafkaJS' && activity === 'writes') return none(`Keep the settings of KafkaJS: ${harm}`);
   const name = library?.replace(/^Probably (.*)/, '$1, which it probably uses') ?? software;
   if (name !== undefined) return none(`No setting has been tested for ${name}.`);
-  const isJavaScript = /\.[cm]?[jt]s$/.test(program ?? '');
+  const isJavaScript = activity === 'writes' && /\.[cm]?[jt]s$/.test(program ?? '');
   const unknown = 'The brokers did not see its library';
   return none(
     isJavaScript ? `${unknown}. If it is KafkaJS, keep its settings: ${harm}` : `${unknown}, so no setting is advised.`,

@@ -34,7 +34,7 @@ export const nameKind = (kind: FailureKind): string => (kind === 'kill' ? 'Servi
 
 /** Completes a sentence such as "It loses records". */
 export const nameOccasion = (kind: FailureKind): string =>
-  kind === 'deploy' ? 'in a deploy' : kind === 'kill' ? 'in a crash' : 'when a broker fails';
+  kind === 'deploy' ? 'in a deploy' : kind === 'kill' ? 'in a crash of the service' : 'when a broker fails';
 
 /** The time from one failure to the next, including the recovery, until drills of this cluster have measured it. */
 const assumedFailureMs = { laptop: 30_000, kafka: 40_000 };

@@ -44,7 +44,7 @@ export function listEncounters(drill: ServiceDrill, service: DrilledService, kin
     const compared = service.inputs?.failures.find((each) => each.failure === index);
     const withoutResult = compared === undefined ? null : between(compared.count, compared.count + compared.awaited);
     const repeatedCount = service.repeatedResults?.[index] ?? compared?.repeated ?? 0;
-    const hasRepeatedResults = repeatedCount > (effect.duplicated?.least ?? Infinity);
+    const hasRepeatedResults = repeatedCount > (effect.duplicated?.least ?? (service.hasCheck ? 0 : Infinity));
     const duplicated = hasRepeatedResults ? atLeast(repeatedCount) : effect.duplicated;
     const isBalanced = withoutResult?.most === 0 && compared?.hasFurtherResults !== true;
     const areRepeatsCounted = service.inputs?.isByCount === true || (service.repeatedResults ?? null) !== null;

@@ -5,6 +5,7 @@ import {
   canLoseRecords,
   isRestart,
   isRestartKind,
+  restartKinds,
   type DrilledService,
   type ServiceDrill,
   type ServiceDrillPlan,
@@ -125,6 +126,18 @@ function describeScope(drill: ServiceDrill): string {
   ]);
 }
 
+/** Names the services because of which failures were repeated, and that showed no harm this time. */
+function describeProven(drill: ServiceDrill): string | null {
+  const names = drill.repetition?.failures.flatMap((each) => each.names) ?? [];
+  const proven = drill.services.filter(
+    (service) =>
+      names.includes(service.name) &&
+      findDoubt(drill, service)?.cause === 'partial' &&
+      !isLeftUnchecked(drill, service),
+  );
+  return proven.length === 0 ? null : `${listNames(proven)} lost nothing this time.`;
+}
+
 function describeFailed(drill: ServiceDrill): DrillHeadline {
   const [failed, undecided] = [selectByVerdict(drill, 'failed'), selectByVerdict(drill, 'undecided')];
   const worst = failed.flatMap((service) =>
@@ -144,6 +157,7 @@ function describeFailed(drill: ServiceDrill): DrillHeadline {
     tone: 'lost',
     title: failed.length === 0 ? 'Acknowledged records are lost when a broker fails.' : `${subject} ${predicate}.`,
     detail: joinSentences([
+      describeProven(drill),
       failed.length <= namedMax && explain(drill, 'failed', ''),
       lostCount > 0 && `The brokers lost ${plural(lostCount, 'acknowledged record')} whose service is unknown.`,
       isOpen && `${listNames(undecided)} ${chooseVerb(undecided, 'is', 'are')} undecided.`,
@@ -191,6 +205,7 @@ function describeUndecided(drill: ServiceDrill): DrillHeadline {
       tone: 'muted',
       title: `${outcome} ${failures}.`,
       detail: joinSentences([
+        describeProven(drill),
         ...reasons,
         explain(drill, 'notTested', 'were not tested'),
         'Only a whole drill can pass.',
@@ -232,15 +247,20 @@ export function describeDrill(drill: ServiceDrill): DrillHeadline {
   return drill.phase === 'waiting' ? describeWaiting(drill) : describeProgress(drill);
 }
 
-/** The services that the drill starts are restarted too. */
-function describeRestarts({ drill: { criteria, repetition }, stopped }: ServiceDrillPlan): string | null {
+/** The services that the drill starts are restarted too. `named` has those that the sentence before this one names. */
+function describeRestarts({ drill, stopped }: ServiceDrillPlan, named: readonly DrilledService[]): string | null {
+  const { criteria, repetition } = drill;
   const targets = repetition?.failures.flatMap((each) => (isRestart(each) ? each.serviceNames : []));
   const names = [...(criteria.restarted ?? []), ...(stopped?.accepted ?? [])].filter(
     (name) => !criteria.traffic?.includes(name) && (targets?.includes(name) ?? true),
   );
   if (names.length === 0) return null;
+  const areNamed = names.length > 1 && names.length === named.length && named.every(({ name }) => names.includes(name));
+  const kinds = repetition === undefined ? restartKinds : drill.kinds.filter(isRestartKind);
+  const actions = formatList(kinds.map((kind) => (kind === 'deploy' ? 'stopped' : 'killed')));
+  const occasions = formatList(kinds.map((kind) => (kind === 'deploy' ? 'a deploy' : 'a crash')));
   const pronoun = chooseVerb(names, 'it', 'them');
-  return `${formatList(names)} will be stopped and killed, as in a deploy and a crash, and the drill starts ${pronoun} again each time.`;
+  return `${areNamed ? 'All of them will also' : `${formatList(names)} will`} be ${actions}, as in ${occasions}, and the drill starts ${pronoun} again each time.`;
 }
 
 /** Returns the sentences that the user confirms before a drill. `risk` names the producers that can lose records. */
@@ -257,7 +277,7 @@ export function describePlan(plan: ServiceDrillPlan): { readonly summary: string
   const summary = joinSentences([
     ofBrokers.length > 0 &&
       `The drill takes ${services.length === 0 ? 'your services' : names} through ${formatList(ofBrokers)}.`,
-    describeRestarts(plan),
+    describeRestarts(plan, ofBrokers.length > 0 ? services : []),
     drill.upcoming.length > 0 &&
       `That takes ${describeTimeLeft(drill)}${mayGrow ? ', or more once all services have traffic' : ''}.`,
     accepted.length > 0 &&

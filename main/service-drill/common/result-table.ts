@@ -12,7 +12,7 @@ import { formatList, plural } from '../../core/text/format.ts';
 import { buildCell, type DrillCell } from './cells.ts';
 import { kindWords, nameBrokers } from './failure-words.ts';
 import { findDoubt } from './reasons.ts';
-import { judgeService, type ServiceVerdict } from './service-verdict.ts';
+import { isAimedAt, judgeService, type ServiceVerdict } from './service-verdict.ts';
 
 export type DrillRow = {
   readonly service: DrilledService;
@@ -66,7 +66,8 @@ export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable 
 
 function labelVerdict(drill: ServiceDrill, service: DrilledService, verdict: ServiceVerdict): string | null {
   if (drill.phase !== 'over' && verdict !== 'failed') return null;
-  return findDoubt(drill, service)?.cause === 'partial' ? partialLabel : verdictLabels[verdict];
+  if (findDoubt(drill, service)?.cause !== 'partial') return verdictLabels[verdict];
+  return drill.failures.some((each) => isAimedAt(each, service)) ? partialLabel : notTested;
 }
 
 /** The order follows the flow of the records: sources first, then processors, then readers, and idle services last. */

@@ -19,6 +19,7 @@
   const groups = $derived(
     Map.groupBy(columns, ({ kind }) => (isRestartKind(kind) ? 'The service restarts' : 'A broker fails')),
   );
+  const keepUnits = (text: string): string => text.replaceAll(/(?<=\d) (?=s\b)/g, '\u00a0');
   const verdictTones = { failed: 'lost', undecided: 'plain', passed: 'ok', notTested: 'plain' } as const;
 </script>
 
@@ -70,10 +71,12 @@
                 </button>
               {:else}
                 <span class="text">
-                  {#if cell.tone === 'unharmed'}<Check size={13} role="img" aria-label="Unharmed" />{/if}{cell.text}
+                  {#if cell.tone === 'unharmed'}<Check size={13} role="img" aria-label="Unharmed" />{/if}{keepUnits(
+                    cell.text,
+                  )}
                 </span>
               {/if}
-              {#if cell.detail}<small>{cell.detail}</small>{/if}
+              {#if cell.detail}<small>{keepUnits(cell.detail)}</small>{/if}
             </td>
           {/each}
         </tr>

@@ -1,6 +1,6 @@
 <!-- Confirms a drill of the user's services. It names the services, the duration, and the producers that can lose records. -->
 <script lang="ts">
-  import { canLoseRecords } from '../../../../main/contract/service-drill.ts';
+  import { canLoseRecords, isRestartKind } from '../../../../main/contract/service-drill.ts';
   import { describePlan } from '../../../../main/service-drill/common/headline.ts';
   import { getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
@@ -73,7 +73,9 @@
       {const { summary, risk } = $derived(describePlan(plan))}
       <p>{summary}</p>
       {#if risk}<FormWarning>{risk}</FormWarning>{/if}
-      <p class="note">The brokers of this cluster really fail. Each is repaired before the next, or when you stop.</p>
+      {#if !plan.drill.kinds.every(isRestartKind)}
+        <p class="note">The brokers of this cluster really fail. Each is repaired before the next, or when you stop.</p>
+      {/if}
     {/if}
   </DialogForm>
 </Dialog>
