@@ -137,6 +137,10 @@ export const campaigns = {
     file: 'tests/campaigns/compatibility/write-protocol-table.ts',
     summary: 'writes the table of APIs',
   },
+  'restart-fixes': {
+    file: 'tests/campaigns/probe/run-restart-fixes.ts',
+    summary: 'the fixes for deploys and crashes against their defects, in five libraries',
+  },
   'random-drills': {
     file: 'tests/campaigns/random-drills/run.ts',
     summary: 'verdicts of random drills against a witness',

@@ -17,9 +17,9 @@ const engineSubjects = {
   records: ['core', 'runtime', 'wire', 'serde', 'contract', 'cluster'],
   drills: ['core', 'runtime', 'wire', 'serde', 'contract', 'cluster', 'results', 'records'],
   producers: ['core', 'runtime', 'wire', 'serde', 'contract', 'cluster', 'results', 'drills'],
-  'service-drill': ['core', 'runtime', 'wire', 'contract', 'cluster', 'results', 'drills', 'producers'],
   learn: ['core', 'runtime', 'wire', 'contract', 'cluster', 'results', 'drills'],
   probe: ['core', 'runtime', 'wire', 'serde', 'contract', 'cluster', 'results', 'drills', 'producers'],
+  'service-drill': ['core', 'runtime', 'wire', 'contract', 'cluster', 'results', 'drills', 'producers', 'probe'],
   project: ['core', 'runtime', 'wire', 'broker', 'serde', 'contract', 'cluster', 'records', 'drills', 'producers'],
   check: ['core', 'runtime', 'wire', 'broker', 'contract', 'cluster', 'results', 'drills', 'producers', 'project'],
   host: [

@@ -3,7 +3,7 @@
 import type { CheckedProducer } from '../contract/observed-producers.ts';
 import { nameWriter } from '../contract/service-views.ts';
 import { formatList } from '../core/text/format.ts';
-import { describeFix, fixProducer } from '../producers/fixes/fix-producer.ts';
+import { describeFix, fixProducer } from '../producers/common/fix-producer.ts';
 import { recognizeLibrary } from '../producers/common/library-table.ts';
 import { findProducerWeakness } from '../producers/judge-producer.ts';
 import { defineCheck } from './define-check.ts';

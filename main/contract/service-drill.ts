@@ -69,6 +69,8 @@ export type DrilledService = {
   readonly readTopics: readonly string[];
   readonly writtenTopics: readonly string[];
   readonly processIds: readonly number[];
+  /** The names of its client libraries. Absent if they are unknown, as in the drills of earlier versions. */
+  readonly software?: readonly string[];
   /** An `absent` service was named, but never connected. If one has `ended`, no failure is known to be the cause. */
   readonly presence: 'present' | 'absent' | 'ended';
   readonly ending?: Ending;

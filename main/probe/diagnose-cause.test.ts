@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ProbeMoment } from '../contract/probe-views.ts';
 import { buildObservedCommit } from '../drills/program-under-test/evidence.test-kit.ts';
-import { explainProgramFailure, type TestedProgramTraits } from './advice.ts';
+import { explainProgramFailure } from './advice.ts';
+import type { TestedProgramTraits } from './common/program-library.ts';
 import { buildFindings, diagnoseCause, type ProgramFailureEvidence } from './diagnose-cause.ts';
 
 const killed: ProbeMoment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };

@@ -15,7 +15,8 @@ import { findFirstCommit, type ObservedCommit } from '../drills/program-under-te
 import type { ProducerSettings } from '../drills/program-under-test/requests/request-log.ts';
 import { plural } from '../core/text/format.ts';
 import { describeInjectedFault, describeMissing, formatTimeLimit } from '../results/words/probe-words.ts';
-import { explainProgramFailure, type ProgramFailureCause, type TestedProgramTraits } from './advice.ts';
+import { explainProgramFailure, type ProgramFailureCause } from './advice.ts';
+import type { TestedProgramTraits } from './common/program-library.ts';
 
 export type ProgramFailureEvidence = {
   /**

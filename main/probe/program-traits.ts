@@ -2,7 +2,7 @@
 
 import type { ProgramUnderTest } from '../drills/program-under-test/program-under-test.ts';
 import type { RequestLog } from '../drills/program-under-test/requests/request-log.ts';
-import type { TestedProgramTraits } from './advice.ts';
+import type { TestedProgramTraits } from './common/program-library.ts';
 
 export function describeTraits(
   { plan, requestLog, ignoresIds, keepsOwnPositions }: ProgramUnderTest,

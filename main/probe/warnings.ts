@@ -6,7 +6,7 @@ import type { ProbeFaultResult, ProbeFinding, ProbeMoment, ProbeWarning } from '
 import { formatDuration, plural } from '../core/text/format.ts';
 import type { FaultTrialResult } from '../drills/program-under-test/trial-result.ts';
 import { describeInjectedFault } from '../results/words/probe-words.ts';
-import { findProgramSettings, type TestedProgramTraits } from './advice.ts';
+import { findProgramSettings, type TestedProgramTraits } from './common/program-library.ts';
 import { compareByLength, explainWait } from './diagnose-cause.ts';
 
 /** The program's behavior without a fault of the cluster. A warning is only about behavior that a fault caused. */

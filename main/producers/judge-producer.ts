@@ -3,7 +3,7 @@
 import { findAdvisedVersion } from '../contract/library-faults.ts';
 import type { CheckedProducer, ProducerVerdict } from '../contract/observed-producers.ts';
 import { plural } from '../core/text/format.ts';
-import { fixProducer } from './fixes/fix-producer.ts';
+import { fixProducer } from './common/fix-producer.ts';
 import { recognizeLibrary } from './common/library-table.ts';
 
 /** Null means unknown. */

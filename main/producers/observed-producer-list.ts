@@ -12,7 +12,7 @@ import type { PartitionView } from '../contract/views.ts';
 import { isBooleanSettingTrue } from '../core/settings/boolean-setting.ts';
 import { waitAtMost } from '../runtime/pause.ts';
 import type { Clock } from '../runtime/runtime.ts';
-import { fixProducer } from './fixes/fix-producer.ts';
+import { fixProducer } from './common/fix-producer.ts';
 import { recognizeLibrary } from './common/library-table.ts';
 import { judgeProducer, type TopicDurability } from './judge-producer.ts';
 import { toPresetView } from './preset-catalog.ts';

@@ -6,6 +6,7 @@ import type { DrillCriteria, DrilledProducer, DrilledService } from '../contract
 import { nameWriter } from '../contract/service-views.ts';
 import { isDefaultClientId } from '../core/clients/client-libraries.ts';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../core/partitions/internal-topics.ts';
+import { listSoftware } from '../probe/common/program-library.ts';
 import { dialects } from '../producers/common/dialects.ts';
 import type { WatchedService } from './watched-service.ts';
 
@@ -54,11 +55,13 @@ const hasSharedWriter = ({ writtenTopics, name }: WatchedService): boolean =>
 
 export function describeService(service: WatchedService, facts: Partial<DrilledService>): DrilledService {
   const list = (topics: ReadonlySet<string>): string[] => [...topics].filter((each) => !isInternalTopic(each)).sort();
+  const software = listSoftware(service.process?.clients ?? []);
   return {
     ...describeAbsent(service.name, service.id),
     readTopics: list(service.readTopics),
     writtenTopics: list(service.writtenTopics),
     processIds: service.process?.processIds ?? [],
+    ...(software.length > 0 && { software }),
     presence: 'present',
     ...(service.process === null && { knownOnlyBy: hasSharedWriter(service) ? 'defaultId' : 'ownId' }),
     hadTraffic: service.hadTraffic,

@@ -111,6 +111,22 @@ test('a cell lists the inputs of its failures, and What to change lists all of t
   expect(await countRows()).toBe(4);
 });
 
+test('Show the fix reveals the lines for the library of a service', async () => {
+  const session = { timeoutMs: 45_000, isOwnTimeout: true };
+  const services = failedDrill.services.map((each) => ({ ...each, producers: [], software: ['kgo'] }));
+  const failures = failedDrill.failures.slice(0, 1).map((each) => ({
+    ...each,
+    kind: 'deploy' as const,
+    serviceNames: services.map(({ name }) => name),
+    effects: each.effects.map((effect) => ({ ...effect, session })),
+  }));
+  const { user } = renderDrills([{ ...failedDrill, services, failures }]);
+  const button = await findButton('Show the fix');
+  expect(screen.queryByText(/client\.Close/)).toBeNull();
+  await user.click(button);
+  await screen.findByText(/client\.Close/);
+});
+
 test('Show the fix opens the producer, and the command for CI names the project file and the tested services', async () => {
   const { user, page } = renderDrills([failedDrill]);
   const list = buildTestWorkspaceList({ home: 'running' });

@@ -41,6 +41,7 @@ export function formatServiceDrill(compared: ComparedDrill): string {
       `  ${nameServices(change)}: ${change.observation}`,
       ...change.settings.map((line) => `    + ${line}`),
       ...(advice === null ? [] : [`    ${advice}`]),
+      ...change.code.flatMap(({ title, lines }) => [`    In ${title}:`, ...lines.map((line) => `      ${line}`)]),
     ];
   });
   const facts = `The drill took ${formatDuration(drill.elapsedMs)} on ${formatBrokerEngine(drill.engine)}. ${describeProfile(drill)}`;

@@ -1,7 +1,7 @@
 // Judges the code of a library whose defaults are unknown. No default makes up for acks=0 or acks=1.
 
 import type { ProducerConfigCheckView } from '../../contract/producer-config-views.ts';
-import { fixProducer } from '../fixes/fix-producer.ts';
+import { fixProducer } from '../common/fix-producer.ts';
 import { clientLibraries } from '../common/library-table.ts';
 import { maskStrings } from './code-text.ts';
 

@@ -2,7 +2,7 @@
 
 import type { ProducerConfigFix, ProducerLibrary } from '../../contract/producer-config-views.ts';
 import { describeSideEffect } from '../../core/settings/setting-effects.ts';
-import { acksAllEffect } from '../fixes/fix-producer.ts';
+import { acksAllEffect } from '../common/fix-producer.ts';
 import { describeIdempotenceLimit, type ClientLibrary } from '../common/library-table.ts';
 import { libraries } from './libraries.ts';
 import { formatValue, type GivenValues } from './library.ts';

@@ -2,6 +2,8 @@
 
 import { isRestart, type DrilledService, type FailureKind, type ServiceDrill } from '../../contract/service-drill.ts';
 import { formatList, plural } from '../../core/text/format.ts';
+import { findAdvice, findFixCode, type Symptom } from '../../probe/common/advice-table.ts';
+import type { FixLines } from '../../probe/common/fix-code.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
 import { findWorstEncounter, wordFinding } from './finding-words.ts';
@@ -25,6 +27,8 @@ export type DrillChange = {
   /** Lines of a configuration, or of code, that the fix adds. */
   readonly settings: readonly string[];
   readonly advice: string | null;
+  /** The fix in the services' own library. It is empty if no code has been tested for that library. */
+  readonly code: readonly FixLines[];
   /** Whether the services can be left unchecked, or have been. */
   readonly unchecking: 'offered' | 'accepted' | null;
 };
@@ -32,7 +36,7 @@ export type DrillChange = {
 const tones = ['lost', 'undecided', 'degraded', 'muted'] as const;
 
 /** The entry of one service. Entries that differ only in the service, its predicate and its action are merged. */
-type Entry = Pick<DrillChange, 'tone' | 'settings' | 'advice' | 'unchecking'> & {
+type Entry = Pick<DrillChange, 'tone' | 'settings' | 'advice' | 'code' | 'unchecking'> & {
   readonly service: DrilledService;
   readonly cause: string;
   readonly predicate: string;
@@ -50,6 +54,16 @@ function findFix({ producers }: DrilledService, outcome: 'loses' | 'duplicates',
   if (producer === undefined) return null;
   const { key: producerKey, reason: explanation, fixLines: settings, fixAdvice: advice = null } = producer;
   return { explanation, settings, advice, action: { kind: 'fix', producerKey, lossCount } };
+}
+
+function lookUp(symptom: Symptom, { software = [], hasCheck }: DrilledService): Content {
+  const hasExternalSink = hasCheck === true;
+  // The code that commits after a write waits for a producer, which does not make a result outside Kafka safe.
+  const code = hasExternalSink && symptom === 'commits-first' ? [] : findFixCode(symptom, software);
+  // Beside code, the general rule is enough. The words for Java would be wrong for Spring, which reports the same name.
+  const hints = code.length > 0 || software.includes('apache-kafka-java') ? [] : software;
+  const { change, price } = findAdvice(symptom, { hints, hasExternalSink, usesShareGroup: false, onlyProduces: false });
+  return { advice: price === null ? change : `${change} ${price}`, code };
 }
 
 function findEvidence({ inputs }: DrilledService, finding: ServiceFinding): ChangeAction | null {
@@ -71,22 +85,18 @@ function adviseOn(service: DrilledService, finding: ServiceFinding, predicate: s
       if (worst?.failure.kind === 'kill')
         return {
           explanation: 'An input was committed before its result was safe.',
-          advice: 'Commit an input only after its result is acknowledged or stored.',
+          ...lookUp('commits-first', service),
         };
       if (worst?.failure.kind === 'deploy')
         return {
           explanation: 'It exited with work in progress, which it had already committed.',
-          advice: 'On SIGTERM, stop reading, finish the work and flush the producer. Only then commit and close.',
+          ...lookUp('exits-with-work', service),
         };
-      return { advice: 'Its sends may have failed. Commit an input only after its result is acknowledged.' };
+      return { explanation: 'Its sends may have failed.', ...lookUp('goes-on-after-errors', service) };
     case 'killed':
-      return { advice: 'Let it exit on SIGTERM, or give it a longer stopTimeout if it needs the time.' };
+      return lookUp('ignores-sigterm', service);
     case 'session':
-      return {
-        advice: worst?.session?.isByDesign
-          ? 'Give each instance a group.instance.id that survives a restart, so that its successor takes over at once.'
-          : 'Close its consumer when it receives SIGTERM.',
-      };
+      return lookUp(worst?.session?.isByDesign ? 'stays-by-design' : 'stays-in-group', service);
     case 'absence':
       return { advice: 'Its own log may show the error.' };
     case 'duplicated':
@@ -133,6 +143,7 @@ function listEntries(drill: ServiceDrill, service: DrilledService): Entry[] {
       explanation: null,
       settings: [],
       advice: null,
+      code: [],
       action: null,
       unchecking: null,
     };
@@ -190,15 +201,15 @@ function describeObservation(entries: readonly Entry[]): string {
 /** Certain harm comes first. */
 export function listDrillChanges(drill: ServiceDrill): DrillChange[] {
   const entries = sortServices(drill).flatMap((service) => listEntries(drill, service));
-  const alike = Map.groupBy(entries, ({ tone, cause, explanation, settings, advice, action }) =>
-    JSON.stringify([tone, cause, explanation, settings, advice, action?.kind]),
+  const alike = Map.groupBy(entries, ({ tone, cause, explanation, settings, advice, code, action }) =>
+    JSON.stringify([tone, cause, explanation, settings, advice, code, action?.kind]),
   );
   const changes = [...alike.values()].flatMap((same): DrillChange | [] => {
     if (same[0] === undefined) return [];
-    const { tone, explanation, settings, advice, unchecking } = same[0];
+    const { tone, explanation, settings, advice, code, unchecking } = same[0];
     const observation = [describeObservation(same), explanation].filter(Boolean).join(' ');
     const subjects = same.map(({ service, action }) => ({ service, action }));
-    return { subjects, tone, observation, settings, advice, unchecking };
+    return { subjects, tone, observation, settings, advice, code, unchecking };
   });
   return changes.sort((one, other) => tones.indexOf(one.tone) - tones.indexOf(other.tone));
 }

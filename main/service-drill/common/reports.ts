@@ -161,7 +161,11 @@ function renderHtml(compared: ComparedDrill): string {
   const changes = listDrillChanges(drill).map((each) => {
     const code = each.settings.length === 0 ? '' : `<pre>${escapeMarkup(each.settings.join('\n'))}</pre>`;
     const text = twoLines(each.observation, formatAdvice(each));
-    return `<dt class="${each.tone}">${escapeMarkup(nameServices(each))}</dt><dd>${text}${code}</dd>`;
+    const fixes = each.code.map(
+      ({ title: library, lines }) =>
+        `<small>In ${escapeMarkup(library)}:</small><pre>${escapeMarkup(lines.join('\n'))}</pre>`,
+    );
+    return `<dt class="${each.tone}">${escapeMarkup(nameServices(each))}</dt><dd>${text}${code}${fixes.join('')}</dd>`;
   });
   const facts = `${formatReportTime(drill.startedWallMs)}, ${formatDuration(drill.elapsedMs)}, on ${formatBrokerEngine(drill.engine)}. ${describeProfile(drill)}`;
   return renderReportPage({

@@ -37,7 +37,7 @@ const builders = {
   java: async (options) => [...(await buildJava(options)), 'Billing', bootstrap],
   streams: async (options) => [...(await buildJava(options)), 'BillingStream', bootstrap],
   'streams-count': async (options) => [...(await buildJava(options)), 'CountingStream', bootstrap],
-  flink: async (options) => [...java, '-cp', await buildFlink(options), 'BillingJob', bootstrap],
+  flink: async (options) => [...java, '-cp', await buildClassPath(options, 'flink'), 'BillingJob', bootstrap],
   balance: async (options) => [await buildPython(options), '-u', source('balance_service.py')],
   share: async (options) => [...(await buildJava(options)), 'Share'],
   spring: async (options) => [...java, '-jar', await buildSpring(options)],
@@ -146,11 +146,30 @@ async function buildJava(options: InstallOptions): Promise<readonly string[]> {
   return [...java, '-cp', `${classes}:${jars}`];
 }
 
-/** Returns the class path of the Flink job. */
-async function buildFlink(options: InstallOptions): Promise<string> {
-  const built = await buildOnce(options, 'flink', [source('flink')], async (directory) => {
+/** Builds the programs of the campaign `restart-fixes`, and returns the command of each library's. */
+export async function buildRelays(options: InstallOptions) {
+  const [classPath, python, go] = await Promise.all([
+    buildClassPath(options, 'restart-fixes/jvm'),
+    buildOnce(options, 'restart-fixes/python', [], (directory) =>
+      installPythonPackages(directory, ['confluent-kafka==2.17.0']),
+    ),
+    buildGo(options, 'restart-fixes/go', 'franz-go'),
+  ]);
+  const jvm = [...java, '-cp', classPath];
+  return {
+    java: [...jvm, 'relay.Plain'],
+    spring: [...jvm, 'relay.Listener'],
+    librdkafka: [join(python, 'bin/python'), source('restart-fixes/relay.py')],
+    kafkajs: [process.execPath, source('restart-fixes/relay.mjs')],
+    'franz-go': [go],
+  };
+}
+
+/** Compiles a Maven project, and returns its class path. */
+async function buildClassPath(options: InstallOptions, name: string): Promise<string> {
+  const built = await buildOnce(options, name, [source(name)], async (directory) => {
     await requireCommand('mvn', ['--version'], 'apt-get install maven');
-    cpSync(source('flink'), directory, { recursive: true });
+    cpSync(source(name), directory, { recursive: true });
     await runCommand('mvn', ['--quiet', '--batch-mode', 'compile', 'dependency:copy-dependencies'], directory);
   });
   return `${join(built, 'target/classes')}:${join(built, 'target/dependency/*')}`;

@@ -6,7 +6,7 @@ import { runFaultTrial } from '../../../main/drills/program-under-test/faults/fa
 import type { ProgramUnderTest } from '../../../main/drills/program-under-test/program-under-test.ts';
 import { countOutcomes, type InputRecordWithOutput } from '../../../main/drills/program-under-test/record-outcomes.ts';
 import type { FaultTrialResult } from '../../../main/drills/program-under-test/trial-result.ts';
-import type { TestedProgramTraits } from '../../../main/probe/advice.ts';
+import type { TestedProgramTraits } from '../../../main/probe/common/program-library.ts';
 import { buildFindings } from '../../../main/probe/diagnose-cause.ts';
 import {
   combineFaultAttempts,

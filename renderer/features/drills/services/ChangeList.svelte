@@ -1,10 +1,12 @@
 <!-- "What to change": one entry for each cause that a drill found, worst first. -->
 <script lang="ts">
+  import { SvelteSet } from 'svelte/reactivity';
   import { plural } from '../../../../main/core/text/format.ts';
   import { nameServices, type ChangeAction, type DrillChange } from '../../../../main/service-drill/common/changes.ts';
   import { getPage } from '../../../state/context.ts';
   import Button from '../../../ui/Button.svelte';
   import Card from '../../../ui/Card.svelte';
+  import CopyButton from '../../../ui/CopyButton.svelte';
   import Menu from '../../../ui/Menu.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
   import StateGlyph from '../../../ui/StateGlyph.svelte';
@@ -17,6 +19,9 @@
   };
   const { changes, onlist, onuncheck }: Props = $props();
   const { router } = getPage();
+
+  /** The entries whose code is shown, by their services and their advice. */
+  const expanded = new SvelteSet<string>();
 
   const glyphs = {
     lost: { shape: 'cross', tone: 'lost' },
@@ -60,8 +65,10 @@
   <Card title="What to change">
     <ul>
       {#each changes as change, index (index)}
-        {const { subjects, tone, observation, settings, advice, unchecking } = $derived(change)}
+        {const { subjects, tone, observation, settings, advice, code, unchecking } = $derived(change)}
         {const action = $derived(subjects[0]?.action)}
+        {const key = $derived(`${nameServices(change)} ${advice}`)}
+        {const isExpanded = $derived(expanded.has(key))}
         <li>
           <b><StateGlyph {...glyphs[tone]} size={10} />{nameServices(change)}</b>
           <div>
@@ -83,8 +90,27 @@
                 isOffered && !action ? undefined : 'quiet',
               )}
             {/if}
-            {#if action}{@render choice(change, labelAction(action, subjects.length > 1), open, undefined)}{/if}
+            {#if action}{@render choice(
+                change,
+                labelAction(action, subjects.length > 1),
+                open,
+                code.length > 0 ? 'quiet' : undefined,
+              )}{/if}
+            {#if code.length > 0}
+              <Button aria-expanded={isExpanded} onclick={() => expanded.delete(key) || expanded.add(key)}>
+                {isExpanded ? 'Hide the fix' : 'Show the fix'}
+              </Button>
+            {/if}
           </div>
+          {#each isExpanded ? code : [] as { title, lines } (title)}
+            <figure>
+              <figcaption>
+                In {title}
+                <CopyButton text={lines.join('\n')} label="Copy the fix for {title}" />
+              </figcaption>
+              <pre class="mono">{lines.join('\n')}</pre>
+            </figure>
+          {/each}
         </li>
       {/each}
     </ul>
@@ -129,6 +155,24 @@
     flex-wrap: wrap;
     align-items: baseline;
     gap: 2px 6px;
+  }
+  figure {
+    grid-column: 2 / -1;
+    margin: 0;
+  }
+  figcaption {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    color: var(--text-2);
+  }
+  pre {
+    margin: 0;
+    padding: 8px;
+    border-radius: 4px;
+    background: var(--surface-2);
+    font-size: var(--size-table);
+    white-space: pre-wrap;
   }
   code {
     padding: 0 4px;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkProducerConfig, findDefaultRetries } from '../producer-config/producer-config.ts';
 import { fixProducer } from './fix-producer.ts';
-import { clientLibraries, recognizeLibrary } from '../common/library-table.ts';
+import { clientLibraries, recognizeLibrary } from './library-table.ts';
 
 const weak = { acks: 1, isIdempotent: false };
 

@@ -4,8 +4,8 @@
 import type { SeenProducer } from '../../contract/observed-producers.ts';
 import type { FixCode, FixLine, ProducerFix } from '../../contract/producer-fix.ts';
 import { formatList } from '../../core/text/format.ts';
-import { dialects, type Dialect } from '../common/dialects.ts';
-import { clientLibraries, describeIdempotenceLimit, type ClientLibrary } from '../common/library-table.ts';
+import { dialects, type Dialect } from './dialects.ts';
+import { clientLibraries, describeIdempotenceLimit, type ClientLibrary } from './library-table.ts';
 
 type Settings = Pick<SeenProducer, 'acks' | 'isIdempotent' | 'discardedRecords'>;
 

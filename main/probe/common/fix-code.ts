@@ -1,0 +1,88 @@
+// The code of the table of advice. `npm run campaign -- restart-fixes` runs each line against its defect, and a test
+// requires every line to be in a program of that campaign.
+
+export type FixLines = { readonly title: string; readonly lines: readonly string[] };
+
+/** `software` is the name that the library reports. Spring reports that of the Java client, so both are shown. */
+export const codeLibraries = {
+  java: { title: 'Java', software: 'apache-kafka-java' },
+  spring: { title: 'Spring Boot', software: 'apache-kafka-java' },
+  python: { title: 'confluent-kafka for Python', software: 'confluent-kafka-python' },
+  kafkajs: { title: 'KafkaJS', software: 'kafkajs' },
+  'franz-go': { title: 'franz-go', software: 'kgo' },
+} as const;
+
+export type CodeByLibrary = Readonly<Partial<Record<keyof typeof codeLibraries, readonly string[]>>>;
+
+export const commitOrderCode: CodeByLibrary = {
+  java: [
+    'config.put("enable.auto.commit", false);',
+    '// For each record:',
+    'sends.add(producer.send(result));',
+    '// After the records of each poll:',
+    'producer.flush();',
+    'for (var send : sends) send.get();',
+    'consumer.commitSync();',
+  ],
+  spring: ['// In the listener:', 'kafkaTemplate.send(topic, key, result).get();'],
+  python: [
+    "config['enable.auto.commit'] = False",
+    '# For each message:',
+    'producer.produce(name, message.value(), message.key(), on_delivery=lambda error, _: errors.append(error))',
+    '# After each batch:',
+    'producer.flush()',
+    'if any(errors): raise RuntimeError(errors)',
+    'consumer.commit(asynchronous=False)',
+  ],
+  kafkajs: ['// In eachMessage, before it returns:', 'await producer.send({ topic, messages });'],
+  'franz-go': [
+    'opts = append(opts, kgo.DisableAutoCommit())',
+    '// After each poll:',
+    'if err := client.ProduceSync(ctx, results...).FirstErr(); err != nil {',
+    '  log.Fatal(err)',
+    '}',
+    'err := client.CommitRecords(ctx, inputs...)',
+  ],
+};
+
+export const shutdownCode: CodeByLibrary = {
+  java: [
+    'var stopping = new AtomicBoolean();',
+    'var closed = new CompletableFuture<Void>();',
+    'Runtime.getRuntime().addShutdownHook(new Thread(() -> { stopping.set(true); closed.join(); }));',
+    'try (consumer; producer) {',
+    '  while (!stopping.get()) {',
+    '    // Poll and process.',
+    '  }',
+    '} finally { closed.complete(null); }',
+  ],
+  spring: [
+    '// Keep this default, and do the work in the listener and not on another thread.',
+    'application.setRegisterShutdownHook(true);',
+  ],
+  python: [
+    'stopping = threading.Event()',
+    'signal.signal(signal.SIGTERM, lambda *_: stopping.set())',
+    'while not stopping.is_set():',
+    '    process_batch()',
+    'producer.flush()',
+    'consumer.close()',
+  ],
+  kafkajs: [
+    "process.once('SIGTERM', async () => {",
+    '  await consumer.stop();',
+    '  // Wait for any work that eachMessage has left running.',
+    '  await Promise.all(pending);',
+    '  await consumer.disconnect();',
+    '  await producer.disconnect();',
+    '});',
+  ],
+  'franz-go': [
+    'stopping, _ := signal.NotifyContext(ctx, syscall.SIGTERM)',
+    'for stopping.Err() == nil {',
+    '  // Call client.PollFetches(stopping), and process the records.',
+    '}',
+    'client.Flush(ctx)',
+    'client.Close()',
+  ],
+};

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { listSoftware } from '../../probe/common/program-library.ts';
+import { listDrillChanges, nameServices } from './changes.ts';
+import { buildDrill, type ServiceSketch } from './drills.test-kit.ts';
+import { renderReport } from './reports.ts';
+
+/** Returns a drill of services that stay in their groups in a deploy, each with the given libraries. */
+function buildDeploy(softwareByName: Record<string, string[] | undefined>) {
+  const effects = { restart: { session: { timeoutMs: 45_000, isOwnTimeout: true } } };
+  const sketches = Object.entries(softwareByName).map(([name, software]): ServiceSketch => ({
+    name,
+    effects,
+    ...(software && { software }),
+  }));
+  const drill = buildDrill(sketches);
+  const serviceNames = Object.keys(softwareByName);
+  const deploys = drill.failures.slice(0, 1).map((each) => ({ ...each, kind: 'deploy' as const, serviceNames }));
+  return { ...drill, failures: deploys };
+}
+
+test('each service gets the code of its own library, and any other gets only the rule', () => {
+  const changes = listDrillChanges(
+    buildDeploy({ a: ['kgo'], b: ['apache-kafka-java'], c: ['confluent-kafka-dotnet'], d: undefined }),
+  ).filter(({ advice }) => advice === 'Close its consumer when it receives SIGTERM.');
+  expect(changes.map((each) => [nameServices(each), each.code.map(({ title }) => title)])).toEqual([
+    ['a', ['franz-go']],
+    ['b', ['Java', 'Spring Boot']],
+    ['c and d', []],
+  ]);
+});
+
+test('the exported page has the code as text', () => {
+  const { text } = renderReport({ drill: buildDeploy({ a: ['kafkajs'] }), previous: null }, 'html');
+  expect(text).toMatch(/In KafkaJS:.*async \(\) =&gt; \{\n {2}await consumer\.stop/);
+});
+
+test('KafkaJS is known by its default client id, and Kafka Streams does not count as the Java client', () => {
+  const software = { name: 'apache-kafka-java', version: '4.3.1' };
+  expect(listSoftware([{ clientId: 'kafkajs', software: null }])).toEqual(['kafkajs']);
+  expect(listSoftware([{ clientId: 'billing', software: null }])).toEqual([]);
+  expect(listSoftware([{ clientId: 'billing', software }])).toEqual([software.name]);
+  expect(listSoftware([{ clientId: 'billing-StreamThread-1-consumer', software }])).not.toContain(software.name);
+});
