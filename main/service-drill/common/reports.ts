@@ -12,6 +12,7 @@ import { formatBrokerEngine } from '../../core/settings/broker-engine.ts';
 import { formatDuration } from '../../core/text/format.ts';
 import { quoteShellWord } from '../../core/text/quote-shell-word.ts';
 import { escapeMarkup } from '../../results/words/escape-markup.ts';
+import { writeJunit, type JunitCase } from '../../results/words/junit-xml.ts';
 import { formatReportTime, renderReportPage } from '../../results/words/report-page.ts';
 import type { DrillCell } from './cells.ts';
 import { listDrillChanges, nameServices, type DrillChange } from './changes.ts';
@@ -96,7 +97,7 @@ function renderJunit(drill: ServiceDrill): string {
   const { columns, rows } = buildDrillTable({ drill, previous: null });
   const outcomes = { passed: null, failed: 'failure', undecided: 'error', notTested: 'skipped' } as const;
   const tests = rows.flatMap(({ service, cells }) =>
-    columns.map(({ kind }, index) => {
+    columns.map(({ kind }, index): JunitCase => {
       const title = nameKind(kind);
       const verdict = judgeService(drill, service, kind);
       // A service that was named must be tested.
@@ -113,27 +114,13 @@ function renderJunit(drill: ServiceDrill): string {
   const hasVerdict = drill.problem === null && judgeDrill(drill) !== 'undecided';
   const summary = `${title} ${detail}`;
   const ofDrill = { className: 'the drill', message: summary, content: summary };
-  const all = [
+  const cases: JunitCase[] = [
     ...tests,
-    ...(countUnattributedLost(drill) > 0 ? [{ ...ofDrill, name: 'loses no record', outcome: 'failure' }] : []),
+    ...(countUnattributedLost(drill) > 0 ? [{ ...ofDrill, name: 'loses no record', outcome: 'failure' } as const] : []),
     { ...ofDrill, name: 'reaches a verdict', outcome: hasVerdict ? null : 'error' },
   ];
-  const count = (outcome: string): number => all.filter((each) => each.outcome === outcome).length;
-  const totals = `tests="${all.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    '<testsuites name="highwater drills">',
-    `  <testsuite name="your services" ${totals} time="${(drill.elapsedMs / 1000).toFixed(3)}">`,
-    `    <properties><property name="profile" value="${escapeMarkup(drill.profile)}"/><property name="engine" value="${escapeMarkup(formatBrokerEngine(drill.engine))}"/></properties>`,
-    ...all.map(({ className, name, outcome, message, content }) => {
-      // GitLab shows only the content of a failure, and Jenkins its message.
-      const start = outcome === null ? 'system-out' : `${outcome} message="${escapeMarkup(message)}"`;
-      const body = `<${start}>${escapeMarkup(content)}</${outcome ?? 'system-out'}>`;
-      return `    <testcase classname="${escapeMarkup(className)}" name="${escapeMarkup(name)}">${body}</testcase>`;
-    }),
-    '  </testsuite>',
-    '</testsuites>\n',
-  ].join('\n');
+  const properties = { profile: drill.profile, engine: formatBrokerEngine(drill.engine) };
+  return writeJunit([{ name: 'your services', elapsedMs: drill.elapsedMs, properties, cases, canSkip: true }]);
 }
 
 const style = `
