@@ -76,7 +76,8 @@ export class ServiceDrillEndpoints {
         .filter((each) => isServiceActive(each) && !each.isTraffic)
         .flatMap(({ name }) => (selected.length === 0 || selected.includes(name) ? name : []));
     const restarted = listRunning(names);
-    const ofServices = restartKinds.filter((kind) => restarted.length > 0 && (kind !== 'deploy' || services.canDeploy));
+    const canDeploy = restarted.every((name) => services.find(name)?.canDeploy);
+    const ofServices = restartKinds.filter((kind) => restarted.length > 0 && (kind !== 'deploy' || canDeploy));
     const startedWallMs = Math.round(clock.wallMs());
     const profile = view.profile ?? 'laptop';
     const usualFailureMs = earlier.values().map(measureUsualFailureMs).find(Boolean);

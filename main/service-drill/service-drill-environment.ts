@@ -25,6 +25,8 @@ export type InstanceEnding = 'stopped' | 'killed';
 export type ServiceHandle = {
   readonly definition: Pick<ProjectService, 'check' | 'stopTimeoutMs'>;
   readonly view: Pick<DeclaredService, 'crashes' | 'restartWallMs'>;
+  /** False on Windows, which has no SIGTERM. */
+  readonly canDeploy: boolean;
   readonly runningInstances: readonly number[];
   /** Counts the requests to stop it, which include those of a restart, but not those of a drill. */
   readonly stopCount: number;
@@ -34,8 +36,6 @@ export type ServiceHandle = {
 };
 
 export type ServiceControl = {
-  /** False on Windows, which has no SIGTERM. */
-  readonly canDeploy: boolean;
   readonly find: (name: string) => ServiceHandle | undefined;
   readonly instances: Pick<DeclaredServices, 'listSockets' | 'hasConnected' | 'findMember'>;
   readonly faults: FaultWorld['control'];

@@ -54,7 +54,7 @@ export async function startDeclaredServices(
   const manager = new ServiceManager({
     site: {
       clock,
-      programs: { canFreeze: false, start },
+      programs: { canFreeze: true, start },
       prepare: ({ command }) => Promise.resolve([command].flat()),
       valuesOf: (name, instance) => ({ bootstrap: declaredServices.addressOf(name, instance).bootstrap }),
       markStarted: (name, instance, pid) => declaredServices.markStarted(name, instance, pid),

@@ -65,7 +65,6 @@ export function hostFailures(options: Options) {
     listDeclared: () => options.declared().list(),
     client,
     services: {
-      canDeploy: process.platform !== 'win32',
       find: (name) => options.declared().findRunner(name),
       instances: supervisor.declaredServices,
       faults: supervisor,

@@ -106,6 +106,11 @@ export class ServiceRunner {
     return this.#request(() => this.#stop().then(() => this.#start(definition)));
   }
 
+  /** A platform that can freeze a process has all the signals. */
+  get canDeploy(): boolean {
+    return this.#options.site.programs.canFreeze;
+  }
+
   get runningInstances(): number[] {
     return (this.#instances?.runningProcesses ?? []).map(({ number }) => number).sort((one, other) => one - other);
   }
