@@ -5,7 +5,14 @@ import type { WriterEvidence } from './episode-evidence.ts';
 import { measureWriteWaits } from './write-waits.ts';
 
 /** A steady librdkafka producer gets no acknowledgement from the failure at 0 until `toMs`. */
-function measure(toMs: number, usualGapMsMax: number, lost: Interval, survivorMs = 4900, acknowledgedMs = toMs) {
+function measure(
+  toMs: number,
+  usualGapMsMax: number,
+  lost: Interval,
+  survivorMs = 4900,
+  acknowledgedMs = toMs,
+  isBlocked = false,
+) {
   const span = { fromMs: 0, toMs };
   const gap = {
     ...span,
@@ -20,11 +27,18 @@ function measure(toMs: number, usualGapMsMax: number, lost: Interval, survivorMs
     restMsMax: 80,
     oldestRecord: { createdMs: toMs - survivorMs, acknowledgedMs, isConfirmed: true, usualGapMsMax },
   };
+  const blocking = { ...gap, oldestRecord: { ...gap.oldestRecord, createdMs: 50 } };
   const path = { topic: 'clicks', instance: 0 };
   const writer = {
     subject: { kind: 'producer', name: 'clicks' },
     instances: [{ ...path, software: 'librdkafka', acks: [1], sharedMs: -Infinity }],
-    gaps: [{ ...path, partition: 0, scope: 'partition', timeoutMs: 30_000, gap }],
+    gaps: [gap, ...(isBlocked ? [blocking] : [])].map((each, partition) => ({
+      ...path,
+      partition,
+      scope: 'partition',
+      timeoutMs: 30_000,
+      gap: each,
+    })),
     harms: [{ topic: 'clicks', lost, hasIgnoredAcknowledgements: false }],
   } as unknown as WriterEvidence;
   const episode = { startMs: 0, failures: [] } as unknown as Episode;
@@ -74,10 +88,14 @@ test.each([
   ['a wait too short for an expiry', 1500, 1450, false],
   ['a wait whose first record survived', 3800, 3750, 'unseenTimeout'],
   ['a wait beyond the request timeout whose first record survived', 35_000, 34_950, 'unseenTimeout'],
-  ['a hole before a fresh record, as a blocked sender leaves it', 3800, 20, 'unseenTimeout'],
   ['a wait beyond the default limits', 61_000, 60_950, 'noResponse'],
 ])('judges the expiry of sends after %s', (_, toMs, survivorMs, expiry) => {
   expect(measure(toMs, 100, none, survivorMs)?.expiry).toBe(expiry);
+});
+
+test('a hole before a fresh record is a sign of expired sends, unless the sender was waiting for another partition', () => {
+  expect(measure(3800, 100, none, 20)?.expiry).toBe('noResponse');
+  expect(measure(3800, 100, none, 20, 3800, true)?.expiry).toBe('unseenTimeout');
 });
 
 test('a record proves its wait even if a resumed leader’s late report has ended the gap before its acknowledgement', () => {
