@@ -38,6 +38,7 @@ async function launch(cluster: SimulatedCluster) {
         ...change,
       };
       await cluster.settle(handlers['producers.repeatFailure']({ ...billing, confirmed }));
+      expect(handlers['failure.repetition']()?.ofRunId, 'the run that the proof repeats').toMatch(/^failure\./);
     },
   };
 }

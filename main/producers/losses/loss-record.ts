@@ -120,13 +120,7 @@ export class LossRecord {
 
   #recordTrials(built: BuiltResult): void {
     const trials = this.#trials.filter(({ startMs }) => built.result.episode.startMs >= startMs - roundingMs);
-    for (const { plan } of trials) {
-      const { cost, doubt } = judgeRepetition(built, plan);
-      const wasSafe = plan.producer.verdict.outcome === 'keeps';
-      // A trial with a doubt leaves the proof on offer, and a new loss has replaced the one that was fixed.
-      if (doubt === null && cost?.lost.bounds.most === 0)
-        this.#store.update(plan.producer, { repetition: { cost, doubt, wasSafe } });
-    }
+    for (const { plan } of trials) this.#recordIfProven(built, plan);
     if (trials.length > 0) this.#trials = [];
   }
 
@@ -136,11 +130,18 @@ export class LossRecord {
       if (fixed === null || recipe === null || repetition?.doubt === null) continue;
       const failures = findFailureRecipe(built.result.episode, fixed.topic)?.failures ?? [];
       if (loss.startWallMs >= built.result.startWallMs || nameKinds(failures) !== nameKinds(recipe.failures)) continue;
-      const { cost, doubt } = judgeRepetition(built, { producer: fixed, failures });
-      if (doubt !== null || cost?.lost.bounds.most !== 0) continue;
-      this.#store.update(fixed, { repetition: { cost, doubt, wasSafe: fixed.verdict.outcome === 'keeps' } });
-      this.#store.save();
+      this.#recordIfProven(built, { producer: fixed, failures });
     }
+  }
+
+  /** A trial with a doubt leaves the proof on offer, and a new loss has replaced the one that was fixed. */
+  #recordIfProven(built: BuiltResult, plan: Repetition['plan']): void {
+    const { cost, doubt } = judgeRepetition(built, plan);
+    if (doubt !== null || cost?.lost.bounds.most !== 0) return;
+    this.#store.update(plan.producer, {
+      repetition: { cost, doubt, wasSafe: plan.producer.verdict.outcome === 'keeps' },
+    });
+    this.#store.save();
   }
 
   close(): void {

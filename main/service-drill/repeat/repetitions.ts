@@ -1,4 +1,5 @@
-// Repeats one earlier failure with the user's real services: that of a saved run, or that of a loss whose fix is to be proven.
+// Repeats the failure of an earlier run with the user's real services. The proof of a fix is such a repetition, aimed at a
+// partition that the fixed producer writes now.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { onAbort, type JobRunner } from '../../cluster/operations/job-runner.ts';
@@ -11,12 +12,12 @@ import {
 } from '../../contract/failure-runs.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { ObservedProducer } from '../../contract/observed-producers.ts';
-import type { FailurePlan, Writer } from '../../contract/producer-losses.ts';
+import { isSameWriter, type FailurePlan, type Writer } from '../../contract/producer-losses.ts';
 import { interruptedDoubt } from '../../producers/losses/judge-repetition.ts';
 import type { LossRecord } from '../../producers/losses/loss-record.ts';
 import { findRunRecipe } from '../../results/episodes/writer-cost.ts';
 import { waitAtMost } from '../../runtime/pause.ts';
-import type { Attempt, FailureControl, FailureRunner, Outage } from '../failure-runner.ts';
+import type { Attempt, FailureControl, FailureRunner } from '../failure-runner.ts';
 import { planRepetition, planRunRepetition, requireConfirmed } from './plan-repetition.ts';
 
 type Options = Pick<FailureControl, 'clock' | 'view'> & {
@@ -29,10 +30,6 @@ type Options = Pick<FailureControl, 'clock' | 'view'> & {
 
 /** This outlasts a producer's default delivery timeout. A result that becomes final later is still recorded. */
 const recoveryWaitMs = 150_000;
-
-function toOutage({ brokerId, topic, partition, failures }: FailurePlan, link: RepetitionLink): Outage {
-  return { brokerIds: [brokerId], failures, partitions: [{ topic, partition }], holdMs: 0, link };
-}
 
 export class Repetitions {
   readonly #options: Options;
@@ -65,17 +62,26 @@ export class Repetitions {
   }
 
   async #repeatRun({ runId, confirmed, statedChanges }: InputOf<'failure.repeat'>): Promise<null> {
-    const { jobs, runner, losses } = this.#options;
-    const fixed = await losses.listFixed(runId);
+    const fixed = await this.#options.losses.listFixed(runId);
     const plan = await this.#planRun(runId);
     requireConfirmed(plan, confirmed);
-    void jobs.run('repetition', async (signal) => {
-      losses.followTrials(fixed, plan.failures);
-      const { attempt, repaired } = runner.start(toOutage(plan, { runId, statedChanges }), signal);
-      this.#latest = { ofRunId: runId, attempt };
-      await repaired;
-    });
+    void this.#options.jobs.run(
+      'repetition',
+      async (signal) => void (await this.#repeat(plan, { runId, statedChanges }, fixed, signal)),
+    );
     return null;
+  }
+
+  /** Resolves after the repair. The failure also tests the `fixed` producers. */
+  async #repeat(plan: FailurePlan, link: RepetitionLink, fixed: readonly ObservedProducer[], signal: AbortSignal) {
+    const { runner, losses } = this.#options;
+    const { brokerId, topic, partition, failures } = plan;
+    losses.followTrials(fixed, failures);
+    const outage = { brokerIds: [brokerId], failures, partitions: [{ topic, partition }], holdMs: 0, link };
+    const { attempt, repaired } = runner.start(outage, signal);
+    this.#latest = { ofRunId: link.runId, attempt };
+    await repaired;
+    return attempt;
   }
 
   #describe(): RunRepetition | null {
@@ -96,14 +102,14 @@ export class Repetitions {
   }
 
   async #prove({ confirmed, ...writer }: InputOf<'producers.repeatFailure'>): Promise<null> {
-    const { jobs, runner, losses, clock, view } = this.#options;
+    const { jobs, losses, clock, view } = this.#options;
     const { plan, runId } = await this.#planProof(writer);
+    const others = (await losses.listFixed(runId)).filter((each) => !isSameWriter(each, writer));
     requireConfirmed(plan, confirmed);
     void jobs.run('repetition', async (signal) => {
       const proof = losses.beginProof(writer, plan);
-      const { attempt, repaired } = runner.start(toOutage(plan, { runId, statedChanges: [] }), signal);
-      await repaired;
-      const doubt = attempt.problem === null ? null : `The repetition failed: ${attempt.problem}.`;
+      const { problem } = await this.#repeat(plan, { runId, statedChanges: [] }, others, signal);
+      const doubt = problem === null ? null : `The repetition failed: ${problem}.`;
       const hasResult = view().results?.at(-1)?.isFinal === false;
       if (doubt !== null || signal.aborted) return proof.abandon(doubt ?? interruptedDoubt, { hasResult });
       const aborted = new Promise<void>((resolve) => onAbort(signal, resolve));
