@@ -7,7 +7,6 @@ import type { FailureRun } from '../contract/failure-runs.ts';
 import type { ObservedProducer } from '../contract/observed-producers.ts';
 import type { FaultWorld } from '../drills/program-under-test/faults/broker-fault-set.ts';
 import type { CommandOutcome } from '../drills/program-under-test/helper-command-runner.ts';
-import type { ProjectService } from '../project/project.ts';
 import type { FailureControl, FailureRunner } from './failure-runner.ts';
 import type { InputComparer } from './inputs/input-comparer.ts';
 import type { CountReadable } from './readable-records.ts';
@@ -23,7 +22,7 @@ export type InstanceEnding = 'stopped' | 'killed';
 
 /** A service that Highwater runs. */
 export type ServiceHandle = {
-  readonly definition: Pick<ProjectService, 'check' | 'stopTimeoutMs'>;
+  readonly definition: { readonly check?: { readonly match: string } | 'none'; readonly stopTimeoutMs: number };
   readonly view: Pick<DeclaredService, 'crashes' | 'restartWallMs'>;
   /** False on Windows, which has no SIGTERM. */
   readonly canDeploy: boolean;

@@ -5,7 +5,7 @@
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets } from '../../cluster/client/partition-leaders.ts';
 import { RecordReader } from '../../records/io/record-reader.ts';
-import { SchemaCache, type SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
+import type { SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import type { RawRecordView, PartitionOffset } from '../../contract/endpoints/records.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -108,7 +108,7 @@ export class ProgramOutputCollector {
     this.#options = options;
     this.#topics = new Set(plan.outputs);
     this.#reader = new RecordReader(client, clock);
-    this.#ids = new RecordIds(plan.match ?? 'key', new SchemaCache(registry, clock));
+    this.#ids = new RecordIds(plan.match ?? 'key', registry, clock);
   }
 
   /**

@@ -4,7 +4,8 @@
 import { compileValueExpression, type FilterVariables } from '../../records/io/filter-expression.ts';
 import { RecordDecoder } from '../../records/io/record-decoder.ts';
 import { SearchableRecord } from '../../records/io/record-scope.ts';
-import type { SchemaCache } from '../../records/io/schema-cache.ts';
+import { SchemaCache, type SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
+import type { Clock } from '../../runtime/runtime.ts';
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { DecimalValue } from '../../serde/schemas/typed-values.ts';
@@ -26,9 +27,9 @@ export class RecordIds {
   readonly #schemas: SchemaCache;
 
   /** Throws FilterError if `match` is not a valid expression. */
-  constructor(match: string, schemas: SchemaCache) {
+  constructor(match: string, registry: SchemaRegistryProvider, clock: Clock) {
     this.#idOf = compileValueExpression(match);
-    this.#schemas = schemas;
+    this.#schemas = new SchemaCache(registry, clock);
   }
 
   /** Looks up the schemas of these records. Throws if a lookup fails, so that no record is skipped undecoded. */

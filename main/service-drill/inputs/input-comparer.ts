@@ -6,7 +6,6 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { ComparisonObstacle, InputComparison } from '../../contract/unanswered-inputs.ts';
 import { isStreamsTopic } from '../../core/partitions/internal-topics.ts';
 import { RecordIds, toPlainId } from '../../drills/program-under-test/record-ids.ts';
-import { SchemaCache, type SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import { pause, waitAtMost } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { RecordCursor, StoredRecord } from '../../wire/records/record.ts';
@@ -37,7 +36,7 @@ export type ComparedService = {
 export type InputComparerOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
-  readonly registry?: SchemaRegistryProvider;
+  readonly registry?: ConstructorParameters<typeof RecordIds>[1];
   /** A service with more inputs and results than this is not compared. */
   readonly recordsMax?: number;
 };
@@ -248,7 +247,7 @@ export class InputComparer {
     periods: readonly FailurePeriod[],
   ): Promise<boolean> {
     const { clock, registry = () => null } = this.#options;
-    const ids = new RecordIds(check.match, new SchemaCache(registry, clock));
+    const ids = new RecordIds(check.match, registry, clock);
     const writtenTimes = new Map<string, number[]>();
     for (const [topic, own] of Map.groupBy(inputs, ({ input }) => input.topic)) {
       const readIds = await ids.prepare(
