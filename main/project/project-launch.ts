@@ -144,10 +144,8 @@ export function describeDifferences(
   const ids = stored.brokers.map(({ id }) => id);
   if (options.brokers === undefined && cluster.brokers !== undefined && cluster.brokers !== ids.length) {
     const message = `the number of brokers stays ${ids.length}, not ${cluster.brokers}`;
-    warn(
-      ['cluster', 'brokers'],
-      `${message}; use "highwater broker add", Wipe everything in the app, or another data directory`,
-    );
+    const step = cluster.brokers < ids.length ? `set brokers: ${ids.length} in the file` : 'use "highwater broker add"';
+    warn(['cluster', 'brokers'], `${message}; ${step}, or use Wipe everything in the app or another data directory`);
   } else if (cluster.brokerIds?.length === ids.length && cluster.brokerIds.join() !== ids.join()) {
     warn(['cluster', 'brokerIds'], `the broker ids stay ${ids.join(', ')}; use another data directory`);
   }

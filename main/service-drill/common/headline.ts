@@ -138,8 +138,17 @@ function describeProven(drill: ServiceDrill): string | null {
   return proven.length === 0 ? null : `${listNames(proven)} lost nothing this time.`;
 }
 
+/** In a repetition, a service that merely lacks a check is no news, unless failures were repeated because of it. */
+function listSuspects(drill: ServiceDrill): DrilledService[] {
+  const names = drill.repetition?.failures.flatMap((each) => each.names);
+  return selectByVerdict(drill, 'undecided').filter((service) => {
+    const cause = findDoubt(drill, service)?.cause;
+    return cause !== 'partial' && (cause !== 'notChecked' || (names?.includes(service.name) ?? true));
+  });
+}
+
 function describeFailed(drill: ServiceDrill): DrillHeadline {
-  const [failed, undecided] = [selectByVerdict(drill, 'failed'), selectByVerdict(drill, 'undecided')];
+  const [failed, undecided] = [selectByVerdict(drill, 'failed'), listSuspects(drill)];
   const worst = failed.flatMap((service) =>
     listServiceFindings(drill, service, listEncounters(drill, service)).slice(0, 1),
   );
@@ -152,7 +161,7 @@ function describeFailed(drill: ServiceDrill): DrillHeadline {
     ? [chooseVerb(failed, 'loses', 'lose'), 'records', ...(occasions.size === 1 ? occasions : [])].join(' ')
     : 'failed the drill';
   const lostCount = countUnattributedLost(drill);
-  const isOpen = drill.problem === null && drill.repetition === undefined && undecided.length > 0;
+  const isOpen = drill.problem === null && undecided.length > 0;
   return {
     tone: 'lost',
     title: failed.length === 0 ? 'Acknowledged records are lost when a broker fails.' : `${subject} ${predicate}.`,
@@ -195,8 +204,7 @@ function describeUndecided(drill: ServiceDrill): DrillHeadline {
   if (drill.repetition !== undefined) {
     const count = drill.failures.filter(({ state }) => state === 'finished').length;
     const failures = count === 1 ? 'the repeated failure' : `the ${count} repeated failures`;
-    // A service that merely lacks a check is no news, but a sign of harm is.
-    const suspects = doubtful.filter((service) => findDoubt(drill, service)?.cause !== 'notChecked');
+    const suspects = listSuspects(drill);
     const outcome =
       suspects.length === 0
         ? 'No service failed in'
@@ -278,6 +286,7 @@ export function describePlan(plan: ServiceDrillPlan): { readonly summary: string
     ofBrokers.length > 0 &&
       `The drill takes ${services.length === 0 ? 'your services' : names} through ${formatList(ofBrokers)}.`,
     describeRestarts(plan, ofBrokers.length > 0 ? services : []),
+    drill.repetition !== undefined && 'If you have changed a service, restart it first.',
     drill.upcoming.length > 0 &&
       `That takes ${describeTimeLeft(drill)}${mayGrow ? ', or more once all services have traffic' : ''}.`,
     accepted.length > 0 &&

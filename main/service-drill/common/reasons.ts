@@ -144,13 +144,20 @@ export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt |
     return {
       cause: finding.kind,
       predicate: wordFinding(service, finding).predicate,
-      step: findingSteps[(deciding ?? finding).kind] ?? describeLossStep(service),
+      step: chooseStep(service, (deciding ?? finding).kind),
       canBeLeftUnchecked: deciding === undefined,
       finding,
     };
   const cause = missing ?? 'unfinished';
   const [predicate, step] = describeMissing(drill, service, cause);
   return { cause, predicate, step, canBeLeftUnchecked: cause === 'notChecked', finding: null };
+}
+
+function chooseStep(service: DrilledService, kind: FindingKind): string {
+  // The results of a check are not sent to Kafka.
+  if (service.hasCheck && (kind === 'withoutResult' || kind === 'awaitedResult'))
+    return 'Look for these inputs in its log, and make sure that it commits only after it has stored a result.';
+  return findingSteps[kind] ?? describeLossStep(service);
 }
 
 const describeLossStep = ({ producers }: DrilledService): string =>

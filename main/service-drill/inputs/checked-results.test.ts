@@ -39,3 +39,9 @@ test('the output of a check that fails or hangs is ignored, and a later success 
   await check([]);
   expect([results.obstacle, results.dateResults('7', [0], [])]).toEqual([null, []]);
 });
+
+test('the repeats of an earlier drill are left out', async () => {
+  const { results, check } = setUp();
+  await check(['1', '1']);
+  expect(results.dateResults('1', [0], [])).toEqual([0]);
+});

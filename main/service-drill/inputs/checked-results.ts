@@ -64,7 +64,10 @@ export class CheckedResults {
 
   /** Returns the earliest possible time of each result of an id, whose inputs were written at `inputsMs`. */
   dateResults(id: string, inputsMs: readonly number[], periods: readonly FailurePeriod[]): number[] {
-    const own = (this.#sightings.get(id) ?? []).filter(({ seenMs }) => seenMs >= (inputsMs[0] ?? Infinity));
+    const own = (this.#sightings.get(id) ?? [])
+      .filter(({ seenMs }) => seenMs >= (inputsMs[0] ?? Infinity))
+      // A further result that the first check printed is from an earlier failure, and is no habit of the service.
+      .filter(({ absentMs }, index) => index < inputsMs.length || absentMs > -Infinity);
     return own.map(({ absentMs, seenMs }, index) => {
       const earliestMs = Math.max(absentMs, inputsMs[index] ?? inputsMs.at(-1) ?? 0);
       // A further result belongs to a failure if it can.
