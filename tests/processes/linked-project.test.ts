@@ -175,11 +175,13 @@ describe('a linked project', { timeout: 120_000 }, () => {
   });
 
   test('reports its changes if Apply fails part of the way', async () => {
-    writeProject('late: { seed: orders.jsonl, configs: { max.message.bytes: 1 } }');
+    // The size of a generated record is known only when it is written.
+    writeProject('late: { generate: { count: 1 }, configs: { max.message.bytes: 1 } }');
     await expect(apply(await waitForChanges('adds late'))).rejects.toThrow(/Before that, Apply created topic late\b/);
   });
 
   test('refuses Start clean if a seed is too large or its schema is incompatible', async () => {
+    writeProject('late: { seed: orders.jsonl, configs: { max.message.bytes: 1 } }');
     await expect(handlers()['cluster.previewClean']({})).rejects.toThrow('is larger than max.message.bytes');
     writeFileSync(join(folder, 'refund.avsc'), '"int"');
     writeProject('refunds: { schema: refund.avsc, generate: { count: 1 } }');
