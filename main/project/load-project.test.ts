@@ -75,6 +75,11 @@ test.each([
   ['topics:', 'services: { a: { command: x, env: [A=1] } }\ntopics:', 'line 3: services.a.env: must be a map'],
   ['topics:', 'services: { a: { command: " " } }\ntopics:', 'line 3: services.a.command: must name a program'],
   ['topics:', 'services: { a: { command: x, stopTimeout: 30 } }\ntopics:', /line 3: .* needs a unit, as in 30s/],
+  ['topics:', 'services: { a: { instances: 2 } }\ntopics:', 'line 3: services.a: needs either command or compose'],
+  ['topics:', 'services: { a: { compose: a } }\ntopics:', 'line 3: services.a.compose: needs the Compose file'],
+  ['topics:', 'compose: c.yml\nservices: { a: { compose: a, command: x } }\ntopics:', /line 4: .* not both/],
+  ['topics:', 'compose: c.yml\nservices: { a: { compose: --all } }\ntopics:', /line 4: .* of a Compose service has/],
+  ['topics:', 'compose: c.yml\nservices: { a: { compose: x }, b: { compose: x } }\ntopics:', 'a already runs x'],
   ['topics:', 'services: { a b: { command: x } }\ntopics:', /line 3: .* a service name has letters/],
   ['alice: Zürich', 'alice: 0123', /line 10: users.alice: must be a string(?!.*123)/],
 ])('replacing %s with %s in a valid project file gives an error with the line number', (before, after, message) => {

@@ -7,13 +7,13 @@ import { usesRegistryPlaceholder } from '../drills/program-under-test/placeholde
 import { compileValueExpression } from '../records/io/filter-expression.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
 import type { ProjectFile } from './project-file.ts';
-import type { ProjectService } from './project.ts';
+import type { CommandService, ProjectService } from './project.ts';
 
 const defaultStopTimeout = '30s';
 
 type FileService = NonNullable<ProjectFile['services']>[string];
 
-const toCommand = (command: FileService['command']): ProjectService['command'] =>
+const toCommand = (command: NonNullable<FileService['command']>): CommandService['command'] =>
   typeof command === 'string' ? command.trim() : command.map(String);
 
 function loadCheck({ check, match }: FileService, problem: (key: string, message: string) => void) {
@@ -31,17 +31,32 @@ function loadCheck({ check, match }: FileService, problem: (key: string, message
   return { command, match: match ?? 'key' };
 }
 
+function loadProgram(name: string, file: ProjectFile, problem: (path: YamlPath, message: string) => void) {
+  const { command, compose } = file.services?.[name] ?? {};
+  if (compose === undefined) {
+    const words = toCommand(command ?? '');
+    if (command === undefined) problem([], 'needs either command or compose');
+    else if ([words].flat()[0] === '') problem(['command'], 'must name a program');
+    return { command: words };
+  }
+  if (command !== undefined) problem(['compose'], 'a service has either command or compose, not both');
+  if (file.compose === undefined)
+    problem(['compose'], 'needs the Compose file at the top of the project file, as in "compose: compose.yaml"');
+  const [first] = Object.entries(file.services ?? {}).find(([, each]) => each.compose === compose) ?? [];
+  if (first !== name) problem(['compose'], `${first} already runs ${compose}; use instances for more containers`);
+  return { compose: { service: compose, files: [file.compose ?? []].flat() } };
+}
+
 export function loadServices(file: ProjectFile, problem: (path: YamlPath, message: string) => void): ProjectService[] {
   return Object.entries(file.services ?? {}).map(([name, service]) => {
-    const command = toCommand(service.command);
-    if ([command].flat()[0] === '') problem(['services', name, 'command'], 'must name a program');
+    const program = loadProgram(name, file, (path, message) => problem(['services', name, ...path], message));
     // A number would count as milliseconds, and so `stopTimeout: 30` would kill the service at once.
     if (typeof service.stopTimeout === 'number' && service.stopTimeout !== 0)
       problem(['services', name, 'stopTimeout'], `needs a unit, as in ${service.stopTimeout}s`);
     const check = loadCheck(service, (key, message) => problem(['services', name, key], message));
     return {
       name,
-      command,
+      ...program,
       directory: service.directory ?? '.',
       env: stringifyConfigValues(service.env ?? {}),
       instances: service.instances ?? 1,
@@ -53,5 +68,5 @@ export function loadServices(file: ProjectFile, problem: (path: YamlPath, messag
   });
 }
 
-export const usesRegistry = ({ command, env }: ProjectService): boolean =>
+export const usesRegistry = ({ command = [], env }: ProjectService): boolean =>
   usesRegistryPlaceholder({ command: [command].flat(), env });

@@ -143,19 +143,26 @@ const serviceName = v.pipe(
   v.string(),
   v.regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'a service name has letters, digits, ".", "_" and "-", at most 63'),
 );
+const composeFilesMax = 20;
+/** The name becomes an argument of `docker compose`, so it must not look like an option. */
+const composeServiceName = v.pipe(
+  v.string(),
+  v.regex(/^\w[\w.-]*$/, 'the name of a Compose service has letters, digits, ".", "_" and "-"'),
+);
 const word = v.union([v.string(), v.number(), v.boolean()]);
 
 const service = v.strictObject({
-  command: v.pipe(
+  command: setting(
     scalarOrObjectSchema(text, v.pipe(v.array(word), v.minLength(1))),
-    v.description('Text for the shell, or a list of words. It can have placeholders such as {bootstrap}.'),
+    'Text for the shell, or a list of words. It can have placeholders such as {bootstrap}.',
   ),
+  compose: setting(composeServiceName, 'The name of a service in the Compose files. Use it instead of command.'),
   directory: setting(text, "The working directory, relative to this file. Default: this file's folder."),
   env: setting(
     v.record(v.pipe(v.string(), v.regex(/^[^=\s]+$/, 'the name of a variable has no "=" and no space')), word),
     'Environment variables. Their values can have placeholders.',
   ),
-  instances: setting(integer(1, 16), 'The number of processes to run. Default: 1.'),
+  instances: setting(integer(1, 16), 'The number of processes or containers to run. Default: 1.'),
   traffic: setting(v.boolean(), 'Runs the service only during a drill or on request. It is never judged.'),
   restarts: setting(v.boolean(), 'Whether it is started again after it exits with an error. Default: true.'),
   stopTimeout: setting(durationSchema, 'The time between SIGTERM and SIGKILL, such as 10s. Default: 30s.'),
@@ -171,6 +178,10 @@ export const projectSchema = v.pipe(
     name: setting(drillIdentifierSchema, 'Gives the project its own data directory, and is its name in the app.'),
     cluster: setting(v.nullable(cluster), 'The brokers and their settings.'),
     topics: setting(v.nullable(v.record(topicName, v.nullable(topic))), 'Topics by name.'),
+    compose: setting(
+      scalarOrObjectSchema(text, v.pipe(v.array(text), v.minLength(1), v.maxLength(composeFilesMax))),
+      'The Compose file of the services that run in containers, or a list of files that are merged in order.',
+    ),
     services: setting(
       v.nullable(v.pipe(v.record(serviceName, service), v.maxEntries(servicesMax))),
       'Your programs by name, which Highwater runs beside the cluster.',

@@ -41,10 +41,8 @@ export type ServiceCheck = {
   readonly match: string;
 };
 
-export type ProjectService = {
+type ServiceSettings = {
   readonly name: string;
-  /** Text for the shell, or a list of words. */
-  readonly command: string | readonly string[];
   /** It is absolute if the project was read from disk. */
   readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
@@ -55,6 +53,24 @@ export type ProjectService = {
   /** The command that prints the id of each result, or 'none' if the results are left unchecked. */
   readonly check?: ServiceCheck | 'none';
 };
+
+export type CommandService = ServiceSettings & {
+  /** Text for the shell, or a list of words. */
+  readonly command: string | readonly string[];
+  readonly compose?: undefined;
+};
+
+export type ComposeReference = {
+  /** The name of the service in the Compose files. */
+  readonly service: string;
+  /** The files, in the order in which they are merged. They are absolute if the project was read from disk. */
+  readonly files: readonly string[];
+};
+
+/** A service that runs in containers. Its `env` is added to theirs, and its `directory` applies only to its check. */
+export type ComposeService = ServiceSettings & { readonly compose: ComposeReference; readonly command?: undefined };
+
+export type ProjectService = CommandService | ComposeService;
 
 /** The location of a project file on disk. */
 export type ProjectOrigin = {

@@ -15,7 +15,7 @@ import { isFolderStalled, readFileWithoutBlocking } from './project-disk.ts';
 import { parseProjectFile } from './project-file.ts';
 import { findProjectOrigin } from './project-origin.ts';
 import { listTopicPaths } from './project-paths.ts';
-import type { Project, ProjectTopicSchema } from './project.ts';
+import type { Project, ProjectService, ProjectTopicSchema } from './project.ts';
 
 /** A larger file is refused unread. It cannot be within the limit of any format, even at four bytes per character. */
 const textFileBytesMax = 16 * maxProjectFileLength;
@@ -73,7 +73,7 @@ function buildProject(path: string, text: string, readFile: (absolutePath: strin
   return {
     ...project,
     cluster,
-    services: project.services.map((each) => ({ ...each, directory: resolveTopicPath(expandHome(each.directory)) })),
+    services: project.services.map((each) => resolveServicePaths(each, path)),
     origin: {
       ...origin,
       digest: [origin.checksum, ...checksums.values()].join(),
@@ -81,6 +81,13 @@ function buildProject(path: string, text: string, readFile: (absolutePath: strin
     },
     warnings: [...project.warnings, ...origin.risks.map(({ message }) => message)],
   };
+}
+
+function resolveServicePaths(service: ProjectService, projectFile: string): ProjectService {
+  const locate = (path: string): string => resolveBeside(projectFile, expandHome(path));
+  const directory = locate(service.directory);
+  if (service.compose === undefined) return { ...service, directory };
+  return { ...service, directory, compose: { ...service.compose, files: service.compose.files.map(locate) } };
 }
 
 /** Describes the risks of a project file, if there is one, for a temporary cluster. */

@@ -154,6 +154,12 @@ export class HostedServices {
     const project = linked.kind === 'valid' ? linked.project : null;
     const [service] = selectByName(project?.services ?? [], [name]);
     assert(project !== null && service !== undefined, 'a known service has a project');
+    if (service.compose !== undefined)
+      throw new ClusterError(
+        'BAD_OPTION',
+        `${name} runs in a container, and the probe starts only commands`,
+        'drill it with "highwater drill services" instead',
+      );
     if (consent.ask([service]) !== null)
       throw new ClusterError(
         'RISKS_NOT_ACCEPTED',

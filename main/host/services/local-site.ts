@@ -57,6 +57,7 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
     programs: nodeProgramLauncher({ completeEnvironment, lineLengthMax }),
     valuesOf,
     async prepare({ name, command, directory, env, instances }) {
+      if (command === undefined) throw new ClusterError('SERVICE_NOT_STARTED', `${name} has no command.`);
       if (!runtime.disk.isDirectory(directory))
         throw new ClusterError('SERVICE_NOT_STARTED', `The folder ${directory} does not exist.`);
       for (const placeholder of listPlaceholders([command, Object.values(env)].flat())) {

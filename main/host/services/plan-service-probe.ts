@@ -14,7 +14,7 @@ import {
   type SampleTemplate,
 } from '../../probe/sample-template.ts';
 import { countProbePartitions } from '../../project/program-setup.ts';
-import type { Project, ProjectService } from '../../project/project.ts';
+import type { CommandService, Project } from '../../project/project.ts';
 import { replaceShell } from '../../runtime/node/replace-shell.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 
@@ -48,14 +48,14 @@ async function readEnds(handlers: RecordHandlers, topic: string): Promise<Sample
   return [...oldest.filter(({ place }) => !newestPlaces.has(place)), ...newest];
 }
 
-const toWords = (command: ProjectService['command']): string[] => [
+const toWords = (command: CommandService['command']): string[] => [
   ...(typeof command === 'string' ? shellCommand(replaceShell(command)) : command),
 ];
 
 type Choice = { readonly topic: string; readonly template: SampleTemplate };
 type Facts = {
   readonly project: Project;
-  readonly service: ProjectService;
+  readonly service: CommandService;
   readonly seen: Pick<DeclaredServiceView, 'readTopics' | 'writtenTopics'>;
   readonly existingTopics: ReadonlySet<string>;
 };

@@ -17,8 +17,8 @@ const keysMax = 1000;
 const listChecks = ({ check }: ProjectService): ServiceCheck[] => (typeof check === 'object' ? [check] : []);
 
 function keyOf(service: ProjectService): string {
-  const { name, command, directory, env } = service;
-  return digest([name, command, directory, env, ...listChecks(service).map((each) => each.command)]);
+  const { name, command, compose, directory, env } = service;
+  return digest([name, command ?? compose, directory, env, ...listChecks(service).map((each) => each.command)]);
 }
 
 export class ServiceConsent {
@@ -65,8 +65,10 @@ const revealHidden = (text: string): string =>
   );
 const quote = (word: string): string => (/^[\w.:,/@+={}-]+$/.test(word) ? word : JSON.stringify(word));
 
-export const formatCommand = ({ command }: Pick<ProjectService, 'command'>): string =>
-  revealHidden(typeof command === 'string' ? command : command.map(quote).join(' '));
+export const formatCommand = ({ command, compose }: Pick<ProjectService, 'command' | 'compose'>): string => {
+  const words = command ?? ['docker', 'compose', 'up', compose?.service ?? ''];
+  return revealHidden(typeof words === 'string' ? words : words.map(quote).join(' '));
+};
 
 function describeService(service: ProjectService): string {
   const variables = Object.entries(service.env).map(([name, value]) => `${name}=${quote(value)}`);

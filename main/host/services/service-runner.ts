@@ -138,7 +138,7 @@ export class ServiceRunner {
     const { site } = this.#options;
     const { definition } = this;
     if (typeof definition.check !== 'object') return { lines: [], failure: 'it has no check', isMissing: true };
-    const command = await site.prepare({ ...definition, command: definition.check.command });
+    const command = await site.prepare({ ...definition, compose: undefined, command: definition.check.command });
     const values = (): PlaceholderValues => site.valuesOf(definition.name, 1);
     const commands = new HelperCommandRunner({ clock: site.clock, programs: site.programs, plan: definition, values });
     const stop = (): void => void commands.stop();
