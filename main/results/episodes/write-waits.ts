@@ -167,7 +167,7 @@ function narrow(
     isOldest &&
     gap.restMsMax !== null &&
     waitedMs >= timeoutMs &&
-    record.createdMs - gap.fromMs > 1.5 * record.usualGapMsMax;
+    record.createdMs - gap.certain.fromMs > 1.5 * record.usualGapMsMax;
   const hasSign = hasMissedBeat || (!isIdle && (areMissing || hasHole || hasEarlierRequest(gap, record)));
   const durations = { possibleMs: gap.toMs - exposedFromMs, likelyMs };
   const expiry = judgeExpiry(durations, instance.software, timeoutMs, hasSign);
