@@ -55,7 +55,7 @@ export async function startDeclaredServices(
     site: {
       clock,
       programs: { canFreeze: true, start },
-      prepare: ({ command }) => Promise.resolve([command].flat()),
+      prepare: ({ command = [] }) => Promise.resolve([command].flat()),
       valuesOf: (name, instance) => ({ bootstrap: declaredServices.addressOf(name, instance).bootstrap }),
       markStarted: (name, instance, pid) => declaredServices.markStarted(name, instance, pid),
       markExited: (name, instance) => declaredServices.markExited(name, instance),

@@ -50,7 +50,7 @@ type HarmlessProjectField =
   | In<'topics', 'configs generate partitions replicaAssignment replicationFactor'>;
 
 /** These have a question of their own, which main/host/services/service-manager.test.ts checks. */
-type ServiceField = In<'services', 'check command directory env'>;
+type ServiceField = In<'services', 'check command compose directory env'> | In<'top', 'compose'>;
 
 const riskyProjectFields: Record<Exclude<Fields<ProjectFile>, HarmlessProjectField | ServiceField>, object> = {
   'cluster.engine': { cluster: { engine } },

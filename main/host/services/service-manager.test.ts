@@ -43,7 +43,7 @@ function setUp() {
     site: {
       clock,
       programs: { canFreeze: true, start },
-      prepare: ({ command }) => Promise.resolve([command].flat()),
+      prepare: ({ command = [] }) => Promise.resolve([command].flat()),
       valuesOf: (_, instance) => ({ bootstrap: 'broker:1', instance: String(instance) }),
       markStarted: () => undefined,
       markExited: () => undefined,

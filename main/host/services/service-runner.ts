@@ -260,7 +260,7 @@ export class ServiceRunner {
       lastLines,
       earlierExitsInRow: earlier?.kind === 'restart' ? earlier.exitsInRow : 0,
       restarts,
-      program: typeof command === 'string' ? null : (command[0] ?? null),
+      program: typeof command === 'string' ? null : (command?.[0] ?? null),
     });
     this.#outcomes.set(number, outcome);
     if (exit.problem === null) {
