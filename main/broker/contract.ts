@@ -65,8 +65,22 @@ export type BrokerProcessConfig = {
   readonly quickRejoin?: QuickRejoinState | undefined;
 };
 
+/** Describes how the containers of a project reach the brokers. */
+export type ContainerRoute = {
+  /** The name of this machine inside the containers. */
+  readonly hostName: string;
+  readonly bindAddress: string;
+  /** The addresses of this machine on the project's bridges. Only their containers and this machine are admitted. */
+  readonly gateways: readonly string[];
+};
+
 /** The address of one instance of a declared service: an alias of a client listener, with its port on each broker by id. */
-export type ServiceAddress = { readonly listenerName: string; readonly ports: Readonly<Record<number, number>> };
+export type ServiceAddress = {
+  readonly listenerName: string;
+  readonly ports: Readonly<Record<number, number>>;
+  /** Absent unless the instance is a container. */
+  readonly route?: ContainerRoute | undefined;
+};
 
 /**
  * Commands from the supervisor to the broker. If the channel closes, the supervisor is gone and the broker exits

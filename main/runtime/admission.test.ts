@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { isContainerHostName, isOnPrivateSubnet, isOwnAddress, parseUplinks } from './admission.ts';
+import {
+  isContainerHostName,
+  isOnContainerBridge,
+  isOwnAddress,
+  listNeighborDevices,
+  listSubnetDevices,
+  parseUplinks,
+} from './admission.ts';
 
 const interfaces = [
   { name: 'lo', address: '127.0.0.1', prefixLength: 8 },
@@ -9,6 +16,9 @@ const interfaces = [
   { name: 'eth1', address: '192.168.1.21', prefixLength: 24 },
   { name: 'docker0', address: '172.17.0.1', prefixLength: 16 },
   { name: 'br-1', address: '172.20.16.1', prefixLength: 20 },
+  { name: 'tun0', address: '10.8.0.2', prefixLength: 16 },
+  { name: 'shop', address: '10.32.0.1', prefixLength: 12 },
+  { name: 'br-lan', address: '192.168.7.1', prefixLength: 24 },
 ];
 
 test("only this machine's exact addresses are its own, and a name never is", () => {
@@ -17,12 +27,45 @@ test("only this machine's exact addresses are its own, and a name never is", () 
   expect([...own, ...others].filter((each) => isOwnAddress(each, interfaces))).toEqual(own);
 });
 
-test.each([['wlan0'], ['192.168.1.20']])('with the uplink %s, only the subnets of bridges are private', (uplink) => {
+test.each([['wlan0'], ['192.168.1.20']])('with the uplink %s, only the subnets of bridges are admitted', (uplink) => {
   const containers = ['172.17.3.4', '::ffff:172.17.0.2', '172.20.31.255'];
-  const others = ['192.168.1.22', '10.9.0.3', '172.20.32.1', '172.18.0.2', '203.0.113.5', '2001:db8::21'];
-  expect([...containers, ...others].filter((each) => isOnPrivateSubnet(each, interfaces, [uplink]))).toEqual(
-    containers,
-  );
+  const others = ['192.168.1.22', '10.9.0.3', '10.8.3.3', '172.20.32.1', '172.18.0.2', '203.0.113.5', '2001:db8::21'];
+  const isAdmitted = (peer: string) =>
+    isOnContainerBridge(
+      { interfaces, uplinks: [uplink], peerDevices: listSubnetDevices(peer, interfaces), bridgePorts: null },
+      null,
+    );
+  expect([...containers, ...others].filter(isAdmitted)).toEqual(containers);
+});
+
+const neighbors = `IP address       HW type     Flags       HW address            Mask     Device
+172.17.0.2       0x1         0x2         02:42:ac:11:00:02     *        docker0
+10.32.0.2        0x1         0x2         02:42:0a:20:00:02     *        shop
+10.32.0.3        0x1         0x0         00:00:00:00:00:00     *        shop
+192.168.7.2      0x1         0x2         02:42:c0:a8:07:02     *        br-lan
+192.168.1.22     0x1         0x2         02:42:c0:a8:01:16     *        eth1
+`;
+const bridgePorts = new Map([
+  ['docker0', ['veth1a2b']],
+  ['shop', ['veth0', 'veth1']],
+  ['br-lan', ['veth2', 'eth2']],
+]);
+
+test.each([
+  [null, ['172.17.0.2', '10.32.0.2']],
+  [['10.32.0.1'], ['10.32.0.2']],
+  // A Compose file can name the address of a network card, of a VPN, or of a bridge with a card in it.
+  [['192.168.1.21', '10.8.0.2', '192.168.7.1'], []],
+  [[], []],
+])('with the gateways %j, Linux admits only the direct neighbors %j', (gateways, admitted) => {
+  // 10.32.0.3 and 10.40.0.9 are in the subnet of a bridge, but were reached through another interface.
+  const peers = ['172.17.0.2', '10.32.0.2', '10.32.0.3', '10.40.0.9', '192.168.7.2', '192.168.1.22', '10.8.3.3'];
+  const isAdmitted = (peer: string) =>
+    isOnContainerBridge(
+      { interfaces, uplinks: ['wlan0'], peerDevices: listNeighborDevices(peer, neighbors), bridgePorts },
+      gateways,
+    );
+  expect(peers.filter(isAdmitted)).toEqual(admitted);
 });
 
 test('recognizes the names that container engines give their host', () => {

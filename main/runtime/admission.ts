@@ -2,7 +2,7 @@
 
 import { addressToBytes, isIpAddress } from '../core/text/ip-address.ts';
 
-/** `containers` admits this machine and its private bridges, and `owner` only the process's account and root. */
+/** `containers` admits this machine and its containers' bridges, and `owner` only the process's account and root. */
 export type AdmissionRule = 'containers' | 'owner';
 /** The rules by port. A port without one admits every peer that can reach it. */
 export type AdmissionRules = Readonly<Record<number, AdmissionRule>>;
@@ -32,22 +32,61 @@ export function isOwnAddress(host: string, interfaces: readonly InterfaceAddress
   return sharesPrefix(host, '127.0.0.0', 8) || interfaces.some(({ address }) => sharesPrefix(host, address, 128));
 }
 
+/** The facts about this machine's network that decide whether a peer is one of its containers. */
+export type NetworkFacts = {
+  readonly interfaces: readonly InterfaceAddress[];
+  /** The name or an address of each interface with a default route, which leads to other machines. */
+  readonly uplinks: readonly string[];
+  /** The interfaces on which the peer was seen. */
+  readonly peerDevices: readonly string[];
+  /** The ports of those of `peerDevices` that the system reports as bridges. It is null if the system cannot report them. */
+  readonly bridgePorts: ReadonlyMap<string, readonly string[]> | null;
+};
+
+/** The names that container engines and hypervisors give to a network that exists only inside this machine. */
+const bridgeName = /^(?:(?:docker|(?:cni-)?podman|nerdctl|virbr|lx[cd]br)\d+$|br-|bridge1\d\d$)/;
+const hostOnlyName =
+  /^(?:(?:vboxnet|vmnet)\d+$|vEthernet \((?:WSL|nat\)|DockerNAT|Default Switch)|VirtualBox Host-Only)/i;
+/** The end of a link to a container or a virtual machine. Any other port of a bridge can lead to other machines. */
+const guestPortName = /^(?:veth|vnet\d+$|virbr\d+-nic$)/;
+
+/** Linux lists a further address of eth0 as eth0:1. */
+const deviceOf = ({ name }: InterfaceAddress): string => name.replace(/:.*/, '');
+
 /**
- * Whether a peer is in the subnet of an interface without a default route, such as Docker's bridge. `uplinks` has the
- * name or an address of each interface with such a route, which leads to other machines.
+ * Whether a peer is on a bridge that leads only to this machine's containers. A VPN, a second network card and a macvlan
+ * are no such bridge, whatever their subnets are. With `gateways`, the bridge must also have one of these addresses.
  */
-export function isOnPrivateSubnet(
-  peer: string,
-  interfaces: readonly InterfaceAddress[],
-  uplinks: readonly string[],
-): boolean {
-  const isUplink = ({ name, address }: InterfaceAddress) => uplinks.includes(name) || uplinks.includes(address);
-  // Linux lists a further address of eth0 as eth0:1.
-  const deviceOf = ({ name }: InterfaceAddress) => name.replace(/:.*/, '');
-  const routed = new Set(interfaces.filter(isUplink).map(deviceOf));
-  const matching = interfaces.filter(({ address, prefixLength }) => sharesPrefix(peer, address, prefixLength));
-  // A second interface in the subnet of an uplink leads to the same machines.
-  return matching.length > 0 && matching.every((each) => !routed.has(deviceOf(each)));
+export function isOnContainerBridge(facts: NetworkFacts, gateways: readonly string[] | null): boolean {
+  const { interfaces, uplinks, peerDevices, bridgePorts } = facts;
+  const isLocalBridge = (device: string): boolean => {
+    if (hostOnlyName.test(device)) return true;
+    if (bridgePorts === null) return bridgeName.test(device);
+    return bridgePorts.get(device)?.every((port) => guestPortName.test(port)) ?? false;
+  };
+  const isAdmitted = (device: string): boolean => {
+    const addresses = interfaces.filter((each) => deviceOf(each) === device).map(({ address }) => address);
+    if ([device, ...addresses].some((each) => uplinks.includes(each))) return false;
+    return isLocalBridge(device) && (gateways?.some((each) => addresses.includes(each)) ?? true);
+  };
+  return peerDevices.length > 0 && peerDevices.every(isAdmitted);
+}
+
+/** Lists the interfaces whose subnet contains a peer. */
+export const listSubnetDevices = (peer: string, interfaces: readonly InterfaceAddress[]): string[] =>
+  interfaces.filter(({ address, prefixLength }) => sharesPrefix(peer, address, prefixLength)).map(deviceOf);
+
+/**
+ * Lists the interfaces on which a peer is a direct neighbor, from Linux's /proc/net/arp. A completed handshake implies
+ * an entry on the interface that carried it. A subnet proves less, because a Compose file can give its bridge a subnet
+ * that also covers the addresses behind a VPN or a router.
+ */
+export function listNeighborDevices(peer: string, table: string): string[] {
+  return table.split('\n').flatMap((line) => {
+    const [address, , flags, , , device] = line.trim().split(/\s+/);
+    const isComplete = (Number(flags) & 2) !== 0;
+    return address === withoutMapping(peer) && isComplete ? (device ?? []) : [];
+  });
 }
 
 /** Lists the interfaces with an IPv4 default route, from Linux's /proc/net/route or the output of `netstat -rn`. */

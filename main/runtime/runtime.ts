@@ -228,6 +228,8 @@ export type ListenOptions = {
   readonly tls?: TlsContext | undefined;
   /** The port whose admission rule also applies to this one. */
   readonly aliasOf?: number;
+  /** If set, the port admits only this machine, and the containers on the local bridges that have these addresses. */
+  readonly listGateways?: (() => readonly string[]) | undefined;
 };
 
 export type Listener = {

@@ -3,12 +3,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
-import { createServer } from 'node:net';
+import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import { expect, onTestFinished, test } from 'vitest';
 import type { EngineOptions } from '../../main/host/local-cluster/engine-options.ts';
 import { Engine } from '../../main/host/local-cluster/engine.ts';
+import { ContainerAccess } from '../../main/host/services/container-access.ts';
+import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { findCoordinatorApi } from '../../main/wire/protocol/messages/find-coordinator.ts';
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import { brokerScript, createTemporaryDirectory, eventually } from '../support/cluster.ts';
@@ -151,4 +153,45 @@ test('the address requires a login if the plaintext port is closed', async () =>
     'the stopped service has the write',
     () => engine.view().declaredServices?.[0]?.writtenTopics[0] === 'orders',
   );
+});
+
+test('containers have addresses only while access is open, and an old address leads to them', async () => {
+  const options = { firstTopics, schemaRegistry: true };
+  const { declared, engine } = await startEngine(createDataDirectory(), options);
+  const access = new ContainerAccess({ runtime: nodeRuntime(), supervisor: engine.supervisor });
+  onTestFinished(() => access.close());
+  await declared.declare([
+    { name: 'checkout', instances: 1, compose: {} },
+    { name: 'audit', instances: 1 },
+  ]);
+  const ofCommand = declared.addressOf('audit', 1).bootstrap;
+  expect([declared.addressOf('checkout', 1).bootstrap, access.registryUrl()]).toEqual([engine.view().bootstrap, null]);
+
+  const hostName = 'host.docker.internal';
+  const toLocal = (address: string | null) => String(address).replace(hostName, '127.0.0.1');
+  await access.open({ hostName, gateways: [] });
+  const { bootstrap } = declared.addressOf('checkout', 1);
+  await access.open({ hostName, gateways: ['172.18.0.1'] });
+  expect(bootstrap).toMatch(/^host\.docker\.internal:\d+$/);
+  expect(await listAdvertised(toLocal(bootstrap))).toBe(bootstrap);
+  expect(await listAdvertised(ofCommand)).toBe(ofCommand);
+  const subjectsUrl = `${toLocal(access.registryUrl())}/subjects`;
+  expect(await (await fetch(subjectsUrl)).json()).toEqual([]);
+
+  const other = createServer().listen(0, '127.0.0.1');
+  await once(other, 'listening');
+  const old = { host: '127.0.0.1', port: (other.address() as AddressInfo).port, to: 'brokers' } as const;
+  expect(await access.forward(old)).toContain(`Port ${old.port} of this machine cannot be opened`);
+  await once(other.close(), 'close');
+  expect(await access.forward(old)).toBeNull();
+  const shared = await listAdvertised(`127.0.0.1:${old.port}`);
+  expect([shared.startsWith(hostName), shared === bootstrap]).toEqual([true, false]);
+  await access.forward({ ...old, identify: () => Promise.resolve({ name: 'checkout', instance: 1 }) });
+  expect(await listAdvertised(`127.0.0.1:${old.port}`)).toBe(bootstrap);
+
+  await access.close();
+  for (const address of [toLocal(bootstrap), toLocal(shared), `127.0.0.1:${old.port}`])
+    await expect(listAdvertised(address)).rejects.toThrow(/refused|ECONNREFUSED/);
+  await expect(fetch(subjectsUrl)).rejects.toThrow('fetch failed');
+  expect(await listAdvertised(ofCommand)).toBe(ofCommand);
 });

@@ -1,6 +1,6 @@
 // Opens the ports on which a broker serves the declared services. Each is an alias of a client listener, so it has that
-// listener's login, TLS, admission rule and limits. The metadata log knows nothing of these ports: a response that lists
-// brokers has its ports replaced just before it is encoded.
+// listener's login, TLS, admission rule and limits. A container's port also admits the bridges of its project. The metadata
+// log knows nothing of these ports: a response that lists brokers has its endpoints replaced just before it is encoded.
 
 import { pause } from '../../runtime/pause.ts';
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
@@ -10,7 +10,12 @@ import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { BrokerCommand, BrokerReport, ServiceAddress } from '../contract.ts';
 
 type Announcement = Extract<BrokerCommand, { type: 'service-addresses' }>;
-type Endpoint = { readonly nodeId?: number; readonly brokerId?: number; readonly port?: number };
+type Endpoint = {
+  readonly nodeId?: number;
+  readonly brokerId?: number;
+  readonly host?: string;
+  readonly port?: number;
+};
 
 /** A port can be busy briefly while another Highwater cluster probes it in search of free ports. */
 const portAttemptsMax = 5;
@@ -27,13 +32,17 @@ const endpointLists: ReadonlyMap<number, string> = new Map([
   [ApiKey.ShareAcknowledge, 'nodeEndpoints'],
 ]);
 
-/** Returns the response with the ports of a service's address in place of the listener's own. */
-export function advertisePorts(ports: ServiceAddress['ports'], apiKey: number, response: object): object {
+/** Returns the response with the endpoints of a service's address in place of the listener's own. */
+export function advertisePorts(
+  { ports, route }: Omit<ServiceAddress, 'listenerName'>,
+  apiKey: number,
+  response: object,
+): object {
   const field = endpointLists.get(apiKey);
   if (field === undefined) return response;
   const replacePort = (endpoint: Endpoint): Endpoint => {
     const port = ports[endpoint.nodeId ?? endpoint.brokerId ?? -1];
-    return port === undefined ? endpoint : { ...endpoint, port };
+    return port === undefined ? endpoint : { ...endpoint, ...(route && { host: route.hostName }), port };
   };
   const endpoints = (response as Readonly<Record<string, readonly Endpoint[] | undefined>>)[field] ?? [];
   if (endpoints.length > 0) return { ...response, [field]: endpoints.map(replacePort) };
@@ -48,7 +57,7 @@ export class ServicePorts {
   #latest: Announcement | null = null;
   /** The client listeners, once their own ports are open. */
   #servers: readonly RpcServer[] | null = null;
-  readonly #open = new Map<number, { readonly server: RpcServer; ports: ServiceAddress['ports'] }>();
+  readonly #open = new Map<number, { readonly server: RpcServer; address: ServiceAddress }>();
   #queue = Promise.resolve();
 
   constructor(clock: Clock, nodeId: number, send: (report: BrokerReport) => void) {
@@ -78,8 +87,8 @@ export class ServicePorts {
     const wanted = new Map(addresses.map((address) => [address.ports[this.#nodeId], address]));
     for (const [port, entry] of this.#open) {
       const address = wanted.get(port);
-      if (address !== undefined) {
-        entry.ports = address.ports;
+      if (address !== undefined && address.route?.bindAddress === entry.address.route?.bindAddress) {
+        entry.address = address;
         continue;
       }
       this.#open.delete(port);
@@ -92,11 +101,16 @@ export class ServicePorts {
   }
 
   /** Returns false if the port cannot be used, which must not stop the broker. */
-  async #tryOpen(port: number, { listenerName, ports }: ServiceAddress): Promise<boolean> {
+  async #tryOpen(port: number, address: ServiceAddress): Promise<boolean> {
+    const { listenerName, route } = address;
     const server = this.#servers?.find(({ router }) => router.listenerName === listenerName);
     if (server === undefined) return false;
-    const entry = { server, ports };
-    const alias: ListenerAlias = { port, rewrite: (apiKey, response) => advertisePorts(entry.ports, apiKey, response) };
+    const entry = { server, address };
+    const alias: ListenerAlias = {
+      port,
+      containers: route && { host: route.bindAddress, listGateways: () => entry.address.route?.gateways ?? [] },
+      rewrite: (apiKey, response) => advertisePorts(entry.address, apiKey, response),
+    };
     for (let attempt = 1; ; attempt++) {
       try {
         await server.openAlias(alias);

@@ -12,12 +12,18 @@ import type { ServiceDirectory } from './service-directory.ts';
 /** `secured` is null if the cluster has no secured listener. */
 export type InstanceAddress = { readonly bootstrap: string; readonly secured: string | null };
 
+export type AddressedInstance = { readonly instanceId: string; readonly isContainer: boolean };
+
 export type AddressBook = {
-  assign(instanceIds: readonly string[]): Promise<void>;
+  assign(instances: readonly AddressedInstance[]): Promise<void>;
   addressOf(instanceId: string): InstanceAddress;
   listPorts(instanceId: string, brokerId: number): readonly number[];
   findInstance(brokerId: number, port: number): string | undefined;
+  isContainerPort(brokerId: number, port: number): boolean;
 };
+
+/** `compose` is set if the service runs in containers. */
+type Declaration = { readonly name: string; readonly instances: number; readonly compose?: object | undefined };
 
 export type DeclaredInstance = {
   readonly name: string;
@@ -41,7 +47,7 @@ const workSchema = v.object({
   readTopics: namesSchema,
 });
 
-const instanceIdOf = (name: string, instance: number): string => `${instance} ${name}`;
+export const instanceIdOf = (name: string, instance: number): string => `${instance} ${name}`;
 const isRunning = (launch: KnownProcess | null): launch is KnownProcess => launch?.exitedMs === null;
 
 export class DeclaredServices {
@@ -58,7 +64,7 @@ export class DeclaredServices {
   }
 
   /** Replaces the set of declared services, and resolves when the running brokers listen on their addresses. */
-  async declare(services: readonly { readonly name: string; readonly instances: number }[]): Promise<void> {
+  async declare(services: readonly Declaration[]): Promise<void> {
     const { addresses, directory, onChange } = this.#options;
     const wanted = new Map(
       services.flatMap(({ name, instances }) =>
@@ -68,7 +74,10 @@ export class DeclaredServices {
     for (const [id, { launch }] of this.#instances)
       if (!wanted.has(id) && !isRunning(launch)) this.#instances.delete(id);
     for (const [id, name] of wanted) if (!this.#instances.has(id)) this.#instances.set(id, { name, launch: null });
-    await addresses.assign([...wanted.keys()]);
+    const containers = new Set(services.flatMap(({ name, compose }) => (compose === undefined ? [] : name)));
+    await addresses.assign(
+      [...wanted].map(([instanceId, name]) => ({ instanceId, isContainer: containers.has(name) })),
+    );
     this.#names = services.map(({ name }) => name);
     directory.setDeclaredNames(this.#names);
     onChange();
@@ -101,6 +110,10 @@ export class DeclaredServices {
   /** Returns the instance whose address includes a port of a broker. */
   findByPort(brokerId: number, port: number): DeclaredInstance | undefined {
     return this.#instances.get(this.#options.addresses.findInstance(brokerId, port) ?? '');
+  }
+
+  isContainerPort(brokerId: number, port: number): boolean {
+    return this.#options.addresses.isContainerPort(brokerId, port);
   }
 
   /** Returns the open connections of an instance to a broker. Its own port also covers those that it opens later. */

@@ -14,7 +14,7 @@ type ResolverOptions = {
   readonly clock: Clock;
   readonly owners: SocketOwners;
   readonly directory: ServiceDirectory;
-  readonly declared?: Pick<DeclaredServices, 'findByPort' | 'listRunningLaunches'>;
+  readonly declared?: Pick<DeclaredServices, 'findByPort' | 'isContainerPort' | 'listRunningLaunches'>;
   /** Called after the directory has learned something outside a broker's report. */
   readonly onChange: () => void;
 };
@@ -69,8 +69,10 @@ export class ProcessResolver {
       return onChange();
     }
     const lookup = { connection, socket: { clientAddress, clientPort, serverPort }, attempt: 1, instance };
-    // The advertised listener serves containers and other machines, whose connections can arrive through a local relay.
-    if (listenerName === advertisedListener || !loopbackAddress.test(clientAddress) || isOwnToolClientId(clientId))
+    // These ports serve containers and other machines, whose connections can arrive through a local relay.
+    const mayBeRelayed =
+      listenerName === advertisedListener || declared?.isContainerPort(brokerId, serverPort) === true;
+    if (mayBeRelayed || !loopbackAddress.test(clientAddress) || isOwnToolClientId(clientId))
       return this.#setOwner(lookup, { kind: 'hidden' });
     if (this.#isClosed || this.#queue.length >= queuedMax) return this.#setOwner(lookup, null);
     this.#enqueue(lookup);

@@ -1,12 +1,13 @@
 // Gives each instance of a declared service a port of its own on every broker, and keeps the brokers informed of them.
 // The ports last as long as the supervisor. Apache Kafka cannot serve them, so there a service gets the usual addresses.
+// A container has ports only while there is a route for containers, so a project file alone opens none.
 
-import type { BrokerCommand, ServiceAddress } from '../../broker/contract.ts';
+import type { BrokerCommand, ContainerRoute, ServiceAddress } from '../../broker/contract.ts';
 import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
 import { waitAtMost } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { securityProtocolOf } from '../security/secured-access.ts';
-import type { AddressBook, InstanceAddress } from '../services/declared-services.ts';
+import type { AddressBook, AddressedInstance, InstanceAddress } from '../services/declared-services.ts';
 import type { FreePortAllocator } from './free-ports.ts';
 import { advertisedLocalHost, clientBootstrapServers, securedBootstrapServers, type Topology } from './topology.ts';
 
@@ -24,7 +25,10 @@ type AddressOptions = {
   readonly onChange: () => void;
 };
 
-type Address = ServiceAddress & { readonly instanceId: string; readonly ports: Record<number, number> };
+type Address = Pick<ServiceAddress, 'listenerName'> & AddressedInstance & { readonly ports: Record<number, number> };
+
+/** Owns the ports for the containers that cannot be told apart. The id of a real instance contains a space. */
+export const sharedInstanceId = 'containers';
 
 /** A hung broker opens its ports when it continues. Until then, its clients wait as they do on its usual port. */
 const confirmationMsMax = 5000;
@@ -34,6 +38,8 @@ const replacementsMax = 5;
 export class ServiceAddresses implements AddressBook {
   readonly #options: AddressOptions;
   #addresses: readonly Address[] = [];
+  #instances: readonly AddressedInstance[] = [];
+  #route: ContainerRoute | null = null;
   #number = 0;
   /** The brokers whose confirmation is awaited. */
   readonly #waiters = new Map<number, () => void>();
@@ -45,15 +51,18 @@ export class ServiceAddresses implements AddressBook {
   }
 
   /** Replaces the set of instances, and resolves when the running brokers listen for them. */
-  assign(instanceIds: readonly string[]): Promise<void> {
-    return this.#enqueue(async () => {
-      const listenerNames = listMirroredListeners(this.#options.topology());
-      const addresses = instanceIds.flatMap((instanceId) =>
-        listenerNames.map(
-          (listenerName) => this.#find(instanceId, listenerName) ?? { instanceId, listenerName, ports: {} },
-        ),
-      );
-      if (addresses.length + this.#addresses.length > 0) await this.#announce(addresses);
+  assign(instances: readonly AddressedInstance[]): Promise<void> {
+    return this.#enqueue(() => {
+      this.#instances = instances;
+      return this.#update();
+    });
+  }
+
+  /** Opens the ports of the containers, changes their route, or closes them if `route` is null. */
+  routeContainers(route: ContainerRoute | null): Promise<void> {
+    return this.#enqueue(() => {
+      this.#route = route;
+      return this.#update();
     });
   }
 
@@ -68,7 +77,11 @@ export class ServiceAddresses implements AddressBook {
   inform(broker: Broker): boolean {
     const isBroker = this.#options.topology().brokers.some(({ id }) => id === broker.topologyEntry.id);
     if (this.#number === 0 || !isBroker) return false;
-    const addresses = this.#addresses.map(({ listenerName, ports }) => ({ listenerName, ports: { ...ports } }));
+    const addresses = this.#addresses.map(({ listenerName, ports, isContainer }) => ({
+      listenerName,
+      ports: { ...ports },
+      ...(isContainer && this.#route !== null && { route: this.#route }),
+    }));
     return broker.send({ type: 'service-addresses', number: this.#number, addresses });
   }
 
@@ -85,8 +98,10 @@ export class ServiceAddresses implements AddressBook {
   addressOf(instanceId: string): InstanceAddress {
     const topology = this.#options.topology();
     const listServers = (listenerName: string | undefined): string | null => {
-      const ports = Object.values(this.#find(instanceId, listenerName)?.ports ?? {});
-      return ports.length === 0 ? null : ports.map((port) => `${advertisedLocalHost(topology)}:${port}`).join(',');
+      const address = this.#find(instanceId, listenerName);
+      const host = (address?.isContainer === true ? this.#route?.hostName : null) ?? advertisedLocalHost(topology);
+      const ports = Object.values(address?.ports ?? {});
+      return ports.length === 0 ? null : ports.map((port) => `${host}:${port}`).join(',');
     };
     return {
       bootstrap: listServers(listMirroredListeners(topology)[0]) ?? clientBootstrapServers(topology),
@@ -101,6 +116,34 @@ export class ServiceAddresses implements AddressBook {
 
   findInstance(brokerId: number, port: number): string | undefined {
     return this.#addresses.find(({ ports }) => ports[brokerId] === port)?.instanceId;
+  }
+
+  isContainerPort(brokerId: number, port: number): boolean {
+    return this.#addresses.some(({ ports, isContainer }) => isContainer && ports[brokerId] === port);
+  }
+
+  /** Returns the ports of an instance's `bootstrap` on the brokers that are running. */
+  listBootstrapPorts(instanceId: string): readonly number[] {
+    const { topology, nodes } = this.#options;
+    const ports = this.#find(instanceId, listMirroredListeners(topology())[0])?.ports ?? {};
+    const running = [...nodes()].filter(({ process }) => process?.state === 'running');
+    return running.flatMap(({ topologyEntry }) => ports[topologyEntry.id] ?? []);
+  }
+
+  async #update(): Promise<void> {
+    const listenerNames = listMirroredListeners(this.#options.topology());
+    const instances =
+      this.#route === null
+        ? this.#instances.filter(({ isContainer }) => !isContainer)
+        : [...this.#instances, { instanceId: sharedInstanceId, isContainer: true }];
+    const addresses = instances.flatMap((instance) =>
+      listenerNames.map((listenerName) => ({
+        ...instance,
+        listenerName,
+        ports: this.#find(instance.instanceId, listenerName)?.ports ?? {},
+      })),
+    );
+    if (addresses.length + this.#addresses.length > 0) await this.#announce(addresses);
   }
 
   #find(instanceId: string, listenerName: string | undefined): Address | undefined {

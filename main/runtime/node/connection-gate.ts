@@ -1,15 +1,18 @@
 // Checks each accepted socket against its port's admission rule, before any of its bytes are read.
 
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { errorMessage } from '../../core/error-message.ts';
 import {
-  isOnPrivateSubnet,
+  isOnContainerBridge,
   isOwnAddress,
+  listNeighborDevices,
+  listSubnetDevices,
   parseUplinks,
   type AdmissionRule,
   type InterfaceAddress,
+  type NetworkFacts,
 } from '../admission.ts';
 import { findConnectionAccount, type SocketEnds } from './connection-account.ts';
 import { systemErrorCode } from './disk-errors.ts';
@@ -22,10 +25,17 @@ const waitingMax = 4096;
 /** A table is not read atomically, so one reading can miss a row. */
 const socketTableReadsMax = 3;
 
-function listInterfaceAddresses(): InterfaceAddress[] {
+type Interface = InterfaceAddress & { readonly mac: string };
+
+function listInterfaceAddresses(): Interface[] {
   try {
     return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
-      addresses.map(({ address, cidr }) => ({ name, address, prefixLength: Number(cidr?.split('/')[1] ?? 128) })),
+      addresses.map(({ address, cidr, mac }) => ({
+        name,
+        address,
+        mac,
+        prefixLength: Number(cidr?.split('/')[1] ?? 128),
+      })),
     );
   } catch {
     // Some sandboxes forbid the query. Only the loopback addresses are then known.
@@ -64,11 +74,36 @@ const readUplinks = shareNextRun(async () => {
   return parseUplinks((await readCommandOutput([netstat, '-rn'], { timeout: 10_000 })).stdout, platform);
 });
 
-async function checkContainer({ remote: { address } }: SocketEnds): Promise<Refusal | null> {
+const readNeighbors = shareNextRun(() => readTable('arp'));
+
+/** Returns null if /sys does not describe these devices, as in a network namespace that has kept its parent's mounts. */
+async function readBridgePorts(
+  devices: readonly string[],
+  interfaces: readonly Interface[],
+): Promise<NetworkFacts['bridgePorts']> {
+  const bridges = new Map<string, readonly string[]>();
+  for (const device of devices) {
+    const mac = await readFile(`/sys/class/net/${device}/address`, 'latin1').catch(() => '');
+    if (mac.trim() !== interfaces.find(({ name }) => name === device)?.mac) return null;
+    const ports = await readdir(`/sys/class/net/${device}/brif`).catch(() => null);
+    if (ports !== null) bridges.set(device, ports);
+  }
+  return bridges;
+}
+
+async function checkContainer(peer: string, gateways: readonly string[] | null): Promise<Refusal | null> {
   const interfaces = listInterfaceAddresses();
-  if (isOwnAddress(address, interfaces) || isOnPrivateSubnet(address, interfaces, await readUplinks())) return null;
+  if (isOwnAddress(peer, interfaces)) return null;
+  const isLinux = process.platform === 'linux';
+  const peerDevices = isLinux ? listNeighborDevices(peer, await readNeighbors()) : listSubnetDevices(peer, interfaces);
+  const bridgePorts = isLinux ? await readBridgePorts(peerDevices, interfaces) : null;
+  if (isOnContainerBridge({ interfaces, uplinks: await readUplinks(), peerDevices, bridgePorts }, gateways))
+    return null;
   return {
-    reason: `${address} is neither this machine nor one of its containers. To admit other machines, advertise an address of this machine instead of a name for containers`,
+    reason:
+      gateways === null
+        ? `${peer} is neither this machine nor one of its containers. To admit other machines, advertise an address of this machine instead of a name for containers`
+        : `${peer} is neither this machine nor a container on a bridge of the Compose project`,
   };
 }
 
@@ -87,8 +122,19 @@ async function checkOwner(ends: SocketEnds): Promise<Refusal | null> {
 
 let waitingCount = 0;
 
-/** Resolves with null if the socket is admitted. It never rejects: a check that fails refuses the socket. */
-export async function checkAdmission(rule: AdmissionRule, socket: Socket): Promise<Refusal | null> {
+/** The rule for the containers of one project. It admits this machine, and the bridges that have one of the addresses. */
+export type ProjectRule = { readonly gateways: readonly string[] };
+
+function checkRule(rule: AdmissionRule | ProjectRule, ends: SocketEnds): Promise<Refusal | null> {
+  if (rule === 'owner') return checkOwner(ends);
+  return checkContainer(ends.remote.address, rule === 'containers' ? null : rule.gateways);
+}
+
+/** Resolves with null if all the rules admit the socket. It never rejects: a check that fails refuses the socket. */
+export async function checkAdmission(
+  rules: readonly (AdmissionRule | ProjectRule)[],
+  socket: Socket,
+): Promise<Refusal | null> {
   const { localAddress, localPort = 0, remoteAddress, remotePort = 0 } = socket;
   if (localAddress === undefined || remoteAddress === undefined) return { reason: null };
   if (waitingCount >= waitingMax) return { reason: 'too many connections are waiting to be checked' };
@@ -98,7 +144,11 @@ export async function checkAdmission(rule: AdmissionRule, socket: Socket): Promi
   };
   waitingCount += 1;
   try {
-    return await (rule === 'owner' ? checkOwner(ends) : checkContainer(ends));
+    for (const rule of rules) {
+      const refusal = await checkRule(rule, ends);
+      if (refusal !== null) return refusal;
+    }
+    return null;
   } catch (error) {
     return { reason: `its origin could not be checked: ${errorMessage(error)}` };
   } finally {

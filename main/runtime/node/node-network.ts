@@ -74,22 +74,23 @@ const refusalsPerIntervalMax = 10;
 
 /** Returns a handler that passes only the admitted sockets on to `onSocket`. */
 function admitting(
-  { port, aliasOf }: ListenOptions,
+  { port, aliasOf, listGateways }: ListenOptions,
   admission: AdmissionOptions | undefined,
   onSocket: (socket: Socket) => void,
 ) {
   const rule = admission?.rules?.[aliasOf ?? port];
-  if (admission === undefined || rule === undefined) return onSocket;
+  if (rule === undefined && listGateways === undefined) return onSocket;
+  const listRules = () => [...(listGateways ? [{ gateways: listGateways() }] : []), ...(rule ? [rule] : [])];
   const reported = new Set<string>();
   return (socket: Socket, server: Server): void =>
-    void checkAdmission(rule, socket).then((refusal) => {
+    void checkAdmission(listRules(), socket).then((refusal) => {
       if (refusal === null && server.listening) return onSocket(socket);
       socket.destroy();
       const reason = refusal?.reason ?? null;
       if (reason === null || reported.has(reason) || reported.size >= refusalsPerIntervalMax) return;
       reported.add(reason);
       setTimeout(() => reported.delete(reason), refusalIntervalMs).unref();
-      admission.onRefused({ port, reason });
+      admission?.onRefused({ port, reason });
     });
 }
 

@@ -21,6 +21,8 @@ export type Requester = {
 /** A further port of a listener, on which the responses advertise other endpoints. */
 export type ListenerAlias = {
   readonly port: number;
+  /** Set if the port is for containers. It is then bound to `host` instead of the listener's own address. */
+  readonly containers?: { readonly host: string; readonly listGateways: () => readonly string[] } | undefined;
   rewrite(apiKey: number, response: object): object;
 };
 

@@ -210,7 +210,7 @@ export class RpcServer {
   /** Serves this listener on a further port, with the same login, TLS and limits. Throws NetworkError like `listen`. */
   async openAlias(alias: ListenerAlias): Promise<void> {
     const { host, network } = this.#options;
-    const options = { host, port: alias.port, tls: this.#tls, aliasOf: this.port };
+    const options = { host, port: alias.port, tls: this.#tls, aliasOf: this.port, ...alias.containers };
     const listener = await network.listen(options, (connection) => this.#admission.offer(connection, alias));
     if (this.#isAccepting) this.#aliases.set(alias.port, listener);
     else await listener.close();

@@ -4,6 +4,7 @@
 import type { ServerOptions } from 'node:https';
 import { ClusterClient } from '../../client/cluster-client.ts';
 import type { NodeEndpoint } from '../../../wire/net/node-connections.ts';
+import { isContainerHostName } from '../../../runtime/admission.ts';
 import type { Runtime } from '../../../runtime/runtime.ts';
 import { LogBackedRegistry } from './log-backed-registry.ts';
 import { createLocalSchemaHandlers } from './schema-screens.ts';
@@ -17,7 +18,7 @@ export type SchemaRegistryOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly host: string;
-  /** The name under which the cluster is advertised to other machines. */
+  /** The name under which the cluster is advertised. With a name for containers, the registry admits those too. */
   readonly advertisedHost?: string | undefined;
   /** The plain HTTP port. 0 selects a free port. If null, only the `secured` listener is opened. */
   readonly port: number | null;
@@ -63,14 +64,18 @@ export class SchemaRegistry {
     );
     const { runtime, host, advertisedHost, port, isOwnerOnly, secured = null } = this.#options;
     const handleRequest = (request: RegistryRequest): Promise<RouteResponse> => dispatchRequest(routes, request);
-    if (port !== null)
-      this.#servers.push(await startHttpServer({ host, advertisedHost, port, isOwnerOnly }, handleRequest));
+    // Like the brokers' advertised listener, the port for containers has the cluster's logins and TLS.
+    const admitsContainers = isContainerHostName(advertisedHost ?? '');
+    if (port !== null) {
+      const plain = { host, advertisedHost, port, isOwnerOnly, admitsContainers: admitsContainers && secured === null };
+      this.#servers.push(await startHttpServer(plain, handleRequest));
+    }
     if (secured === null) return;
     const logins = secured.logins && new BrokerBackedAuthenticator({ runtime, ...secured.logins });
     const requireLogin = logins && ((header: string | undefined) => logins.authenticate(header));
     this.#servers.push(
       await startHttpServer(
-        { host, advertisedHost, port: secured.port, tls: secured.tls, requireLogin },
+        { host, advertisedHost, port: secured.port, tls: secured.tls, requireLogin, admitsContainers },
         handleRequest,
       ),
     );

@@ -4,6 +4,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ServerOptions } from 'node:https';
 import { isIP, type Socket } from 'node:net';
+import type { AdmissionRule } from '../../../../runtime/admission.ts';
 import { checkAdmission, type Refusal } from '../../../../runtime/node/connection-gate.ts';
 import { errorMessage } from '../../../../core/error-message.ts';
 import { printJson } from '../../../../serde/json/json-tree.ts';
@@ -23,6 +24,8 @@ export type HttpServerOptions = {
   readonly tls?: ServerOptions | null;
   /** If true, other accounts than the process's own and root are refused, where a connection's account is known. */
   readonly isOwnerOnly?: boolean | undefined;
+  /** If true, the server listens on all interfaces instead of `host`, and admits only this machine and its containers. */
+  readonly admitsContainers?: boolean | undefined;
   /** If set, authenticates a request by its Authorization header. It rejects the request by throwing. */
   readonly requireLogin?: ((header: string | undefined) => Promise<void>) | null;
 };
@@ -45,23 +48,35 @@ const bodyBytesMax = 4 * 1024 * 1024;
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
 export async function startHttpServer(
-  { host, port, advertisedHost, tls = null, requireLogin = null, isOwnerOnly }: HttpServerOptions,
+  { host, port, advertisedHost, tls = null, requireLogin = null, isOwnerOnly, admitsContainers }: HttpServerOptions,
   handleRequest: (request: RegistryRequest) => Promise<RouteResponse>,
 ): Promise<HttpServer> {
   const refusals = new WeakMap<Socket, Promise<Refusal | null>>();
+  const rules: AdmissionRule[] = [];
+  if (admitsContainers === true) rules.push('containers');
+  if (isOwnerOnly === true) rules.push('owner');
+  // With TLS, a request's socket is not the one that was accepted, and so it gets a check of its own.
+  const check = (socket: Socket): Promise<Refusal | null> => {
+    const refusal = refusals.get(socket) ?? checkAdmission(rules, socket);
+    refusals.set(socket, refusal);
+    return refusal;
+  };
   const listener = (request: IncomingMessage, response: ServerResponse): void =>
     void respond(request, response, advertisedHost, async (registryRequest) => {
-      const refusal = await refusals.get(request.socket);
+      const refusal = rules.length === 0 ? null : await check(request.socket);
       if (refusal) throw new RegistryError('forbidden', refusal.reason ?? 'the connection is closed');
       await requireLogin?.(request.headers.authorization);
       return handleRequest(registryRequest);
     });
   const server = tls === null ? createServer(listener) : (await import('node:https')).createServer(tls, listener);
-  if (isOwnerOnly === true)
-    server.on('connection', (socket: Socket) => refusals.set(socket, checkAdmission('owner', socket)));
+  if (rules.length > 0)
+    server.on('connection', (socket: Socket) => {
+      // Another account is given the reason in a response. Another machine must not even hold a connection.
+      void check(socket).then((refusal) => refusal !== null && admitsContainers === true && socket.destroy());
+    });
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
-    server.listen(port, host, resolve);
+    server.listen(port, admitsContainers === true ? '0.0.0.0' : host, resolve);
   });
   const address = server.address();
   return {

@@ -1,0 +1,146 @@
+// Lets the containers of a project reach a local cluster. Each instance gets ports of its own on the brokers, and relays
+// serve the schema registry and the old addresses that are built into an image. Every port admits only this machine and
+// the project's bridges, and none is open before `open` is called.
+
+import type { Socket } from 'node:net';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { requiresLogin } from '../../cluster/security/secured-access.ts';
+import { instanceIdOf } from '../../cluster/services/declared-services.ts';
+import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
+import { sharedInstanceId } from '../../cluster/supervisor/service-addresses.ts';
+import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
+import { assertDefined } from '../../core/assert.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
+import { checkAdmission } from '../../runtime/node/connection-gate.ts';
+import { Relay } from '../../runtime/node/relay.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+
+export type ContainerNetwork = {
+  /** The name or the address of this machine inside the containers. */
+  readonly hostName: string;
+  /** The gateways of the project's networks. One that is not the address of a local bridge admits nothing. */
+  readonly gateways: readonly string[];
+};
+
+export type OldAddress = {
+  /** The address of this machine at which the old host name arrives. */
+  readonly host: string;
+  readonly port: number;
+  readonly to: 'brokers' | 'registry';
+  /** Resolves with the instance that has an IP address, or with null if it is not known. */
+  readonly identify?: (peerAddress: string) => Promise<{ readonly name: string; readonly instance: number } | null>;
+};
+
+type AccessOptions = {
+  readonly runtime: Pick<Runtime, 'network' | 'clock'>;
+  readonly supervisor: Pick<Supervisor, 'topology' | 'serviceAddresses' | 'view'>;
+};
+
+/** On other systems the engine runs in a virtual machine, whose connections arrive on the loopback address. */
+const bindAddress = process.platform === 'linux' ? '0.0.0.0' : '127.0.0.1';
+
+export class ContainerAccess {
+  readonly #supervisor: AccessOptions['supervisor'];
+  readonly #freePorts: FreePortAllocator;
+  #network: ContainerNetwork | null = null;
+  #registryPort: number | null = null;
+  readonly #relays = new Map<string, { readonly relay: Relay; address: OldAddress }>();
+  #connectionCount = 0;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor({ runtime, supervisor }: AccessOptions) {
+    this.#supervisor = supervisor;
+    this.#freePorts = new FreePortAllocator(runtime);
+  }
+
+  /** Opens the ports, or changes the network of those that are open. Throws ClusterError. */
+  open(network: ContainerNetwork): Promise<void> {
+    return this.#enqueue(async () => {
+      const { topology, serviceAddresses } = this.#supervisor;
+      if (brokerEngineNameOf(topology.engine) !== 'highwater')
+        throw new ClusterError(
+          'SERVICE_NOT_STARTED',
+          'Apache Kafka cannot give a container an address of its own. Use Highwater’s brokers for Compose services.',
+        );
+      this.#network = network;
+      await serviceAddresses.routeContainers({ ...network, bindAddress });
+      if (this.#registryPort !== null || this.#findRegistry() === null) return;
+      const port = assertDefined((await this.#freePorts.allocate(1))[0], 'an allocated port');
+      const problem = await this.#forward({ host: bindAddress, port, to: 'registry' });
+      if (problem !== null) throw new ClusterError('SERVICE_NOT_STARTED', problem);
+      this.#registryPort = port;
+    });
+  }
+
+  /** Returns null if the cluster had no schema registry at the last call of `open`. */
+  registryUrl(): string | null {
+    const registry = this.#findRegistry();
+    if (registry === null || this.#network === null || this.#registryPort === null) return null;
+    return `${registry.protocol}//${this.#network.hostName}:${this.#registryPort}`;
+  }
+
+  /** Serves an old address, such as `kafka:9092`. Resolves with null, or with the reason why its port cannot be used. */
+  forward(address: OldAddress): Promise<string | null> {
+    return this.#enqueue(() => this.#forward(address));
+  }
+
+  close(): Promise<void> {
+    return this.#enqueue(async () => {
+      for (const { relay } of this.#relays.values()) relay.close();
+      this.#relays.clear();
+      const wasOpen = this.#network !== null;
+      this.#network = this.#registryPort = null;
+      await this.#freePorts.close();
+      if (wasOpen) await this.#supervisor.serviceAddresses.routeContainers(null);
+    });
+  }
+
+  #enqueue<Result>(change: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(change);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  #findRegistry(): URL | null {
+    return URL.parse(this.#supervisor.view.facts.schemaRegistryUrl ?? '');
+  }
+
+  async #forward(address: OldAddress): Promise<string | null> {
+    const { host, port } = address;
+    const known = this.#relays.get(`${host}:${port}`);
+    if (known !== undefined) {
+      if (known.address.to !== address.to) return `The brokers and the schema registry cannot share port ${port}.`;
+      known.address = address;
+      return null;
+    }
+    const choosePorts = (socket: Socket): Promise<readonly number[]> => this.#choosePorts(entry.address, socket);
+    const entry = { address, relay: new Relay({ host, port, choosePorts }) };
+    try {
+      await entry.relay.open();
+    } catch (error) {
+      return `Port ${port} of this machine cannot be opened for containers: ${errorMessage(error)}.`;
+    }
+    this.#relays.set(`${host}:${port}`, entry);
+    return null;
+  }
+
+  async #choosePorts({ to, identify }: OldAddress, socket: Socket): Promise<readonly number[]> {
+    const { topology, serviceAddresses } = this.#supervisor;
+    const project = { gateways: this.#network?.gateways ?? [] };
+    // The target sees only this process, so the relay must refuse the other accounts in its place.
+    if ((await checkAdmission(requiresLogin(topology.secured) ? [project, 'owner'] : [project], socket)) !== null)
+      return [];
+    if (to === 'registry') {
+      const registry = this.#findRegistry();
+      return registry === null ? [] : [Number(registry.port)];
+    }
+    const found = await identify?.(socket.remoteAddress ?? '');
+    const ports = serviceAddresses.listBootstrapPorts(
+      found ? instanceIdOf(found.name, found.instance) : sharedInstanceId,
+    );
+    // A broker that is cut off still accepts connections, so a client's next attempt must reach another one.
+    const first = this.#connectionCount++ % Math.max(1, ports.length);
+    return [...ports.slice(first), ...ports.slice(0, first)];
+  }
+}

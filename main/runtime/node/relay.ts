@@ -1,0 +1,86 @@
+// Relays the admitted connections of a port to a port on 127.0.0.1, which is chosen for each connection.
+
+import { once } from 'node:events';
+import { connect, createServer, type Socket } from 'node:net';
+import { systemErrorCode } from './disk-errors.ts';
+import { requireNoPortConflict } from './shared-ports.ts';
+
+export type RelayOptions = {
+  readonly host: string;
+  readonly port: number;
+  /** Resolves with the ports to try, in order. An empty list or a rejection closes the connection unread. */
+  readonly choosePorts: (socket: Socket) => Promise<readonly number[]>;
+};
+
+const connectionsMax = 1024;
+const bindIntervalMs = 100;
+
+export class Relay {
+  readonly #options: RelayOptions;
+  readonly #server = createServer({ pauseOnConnect: true, noDelay: true, allowHalfOpen: true });
+  readonly #sockets = new Set<Socket>();
+  #bindTimer: NodeJS.Timeout | undefined;
+  #isClosed = false;
+
+  constructor(options: RelayOptions) {
+    this.#options = options;
+    this.#server.maxConnections = connectionsMax;
+    // `#bind` handles the errors of binding. A later error concerns only one incoming connection.
+    this.#server.on('error', () => undefined);
+    this.#server.on('connection', (socket) => void this.#relay(socket).catch(() => socket.destroy()));
+  }
+
+  /**
+   * Rejects if the port cannot be used. An address that this machine does not have yet is bound once it appears, because
+   * Podman creates a bridge only together with its first container.
+   */
+  async open(): Promise<void> {
+    await requireNoPortConflict(this.#options.host, this.#options.port);
+    await this.#bind().catch((error: unknown) => {
+      if (systemErrorCode(error) !== 'EADDRNOTAVAIL') throw error;
+      this.#bindLater();
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearTimeout(this.#bindTimer);
+    this.#server.close();
+    for (const socket of this.#sockets) socket.destroy();
+  }
+
+  async #bind(): Promise<void> {
+    const { host, port } = this.#options;
+    await once(this.#server.listen({ host, port, exclusive: true }), 'listening');
+    if (this.#isClosed) this.#server.close();
+  }
+
+  #bindLater(): void {
+    if (this.#isClosed) return;
+    this.#bindTimer = setTimeout(() => void this.#bind().catch(() => this.#bindLater()), bindIntervalMs).unref();
+  }
+
+  #track(socket: Socket): Socket {
+    this.#sockets.add(socket);
+    // An error is followed by `close`, which ends the other side too.
+    return socket.on('error', () => undefined).on('close', () => this.#sockets.delete(socket));
+  }
+
+  async #relay(client: Socket): Promise<void> {
+    this.#track(client);
+    for (const port of await this.#options.choosePorts(client)) {
+      if (client.destroyed) return;
+      const server = this.#track(connect({ host: '127.0.0.1', port, noDelay: true, allowHalfOpen: true }));
+      const isConnected = await once(server, 'connect').then(
+        () => true,
+        () => false,
+      );
+      if (!isConnected) continue;
+      if (client.destroyed) return void server.destroy();
+      client.on('close', () => server.destroySoon()).pipe(server);
+      server.on('close', () => client.destroySoon()).pipe(client);
+      return;
+    }
+    client.destroy();
+  }
+}
