@@ -3,25 +3,36 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
+import { resilientCount } from '../../main/cluster/supervisor/fleet/replication-plan.ts';
 import { formatList, plural } from '../../main/core/text/format.ts';
 import { convertFilesToProjectFile } from '../../main/project/convert/convert-files.ts';
 import { renderConvertedProject } from '../../main/project/convert/project-text.ts';
 import { findProjectFile } from '../../main/project/find-project-file.ts';
 import { loadProject } from '../../main/project/load-project.ts';
+import type { Project } from '../../main/project/project.ts';
 import { readTextFile } from '../../main/project/read-project.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { buildProjectFileHeader } from '../cli/output/project-header.ts';
+import { buildProjectFileHeader, describeProjectContents } from '../cli/output/project-header.ts';
 
-export type ConversionQuestion = { readonly message: string; readonly detail: string };
+export type ConversionQuestion = {
+  readonly message: string;
+  readonly detail: string;
+  /** The labels of the buttons that convert. The first is the default. */
+  readonly choices: readonly string[];
+};
 
 /** The names that Docker Compose looks for, in its order. */
 const composeNames = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
 const skippedShownMax = 8;
+const servicesShownMax = 12;
 
-/** Returns null if the user declines the conversion. Throws if the folder has neither kind of file. */
+/**
+ * `ask` resolves with the index of a choice, or with null. Returns null if the user declines the conversion. Throws if the
+ * folder has neither kind of file.
+ */
 export async function findOrConvertProjectFile(
   folder: string,
-  confirm: (question: ConversionQuestion) => Promise<boolean>,
+  ask: (question: ConversionQuestion) => Promise<number | null>,
 ): Promise<string | null> {
   const find = (names: readonly string[]) => names.find((name) => existsSync(join(folder, name)));
   const existing = findProjectFile(folder);
@@ -33,21 +44,36 @@ export async function findOrConvertProjectFile(
   }
   const names = [compose, find(composeNames.map((name) => name.replace('.y', '.override.y'))) ?? []].flat();
   const { disk } = nodeRuntime();
-  const conversion = convertFilesToProjectFile(
-    names.map((where) => ({ where, text: readTextFile(disk, join(folder, where)) })),
-  );
+  const sources = names.map((where) => ({ where, text: readTextFile(disk, join(folder, where)) }));
+  const conversion = convertFilesToProjectFile(sources);
   const file = join(folder, 'highwater.yaml');
-  const text = renderConvertedProject(buildProjectFileHeader(file), conversion);
-  const { cluster, topics } = loadProject({ where: file, text, read: (path) => disk.readFile(path) });
-  const contents = `${plural(cluster.brokers ?? 3, 'broker')} and ${plural(topics.length, 'topic')}`;
-  const skipped = conversion.skipped.map((each) => `• ${each}`);
-  if (skipped.length > skippedShownMax) skipped.splice(skippedShownMax, Infinity, 'The new file lists the rest.');
-  const detail = [
-    `${basename(folder)} has no highwater.yaml. Highwater can write one with ${contents}, and start that cluster. No other file is changed.`,
-    ...(skipped.length === 0 ? [] : ['', 'Not converted:', ...skipped]),
-  ].join('\n');
-  if (!(await confirm({ message: `Convert ${formatList(names)}?`, detail }))) return null;
+  const header = buildProjectFileHeader(file, conversion.composeName);
+  const read = (path: string) => disk.readFile(path);
+  const project = loadProject({ where: file, text: renderConvertedProject(header, conversion), read });
+  const brokers = project.cluster.brokers ?? resilientCount;
+  const canGrow = brokers < resilientCount;
+  const choice = await ask({
+    message: `Convert ${formatList(names)}?`,
+    detail: describeConversion(basename(folder), project, canGrow, conversion.mainNotes),
+    choices: canGrow ? ['Use 3 brokers', `Keep ${plural(brokers, 'broker')}`] : ['Write highwater.yaml'],
+  });
+  if (choice === null) return null;
+  const text = renderConvertedProject(header, convertFilesToProjectFile(sources, { grows: choice === 0 }));
   // A file that appeared while the question was open must not be replaced.
   if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' });
   return file;
+}
+
+function describeConversion(folder: string, project: Project, canGrow: boolean, notes: readonly string[]): string {
+  const services = project.services.map(({ name }) => name);
+  if (services.length > servicesShownMax) services.splice(servicesShownMax, Infinity, 'others');
+  const skipped = notes.map((each) => `• ${each}`);
+  if (skipped.length > skippedShownMax) skipped.splice(skippedShownMax, Infinity, 'The new file lists the rest.');
+  const paragraphs = [
+    `${folder} has ${describeProjectContents(project)}. Highwater can write a highwater.yaml with them, and start that cluster. No other file is changed.`,
+    services.length > 0 && `No container runs until you start ${formatList(services)}.`,
+    skipped.length > 0 && ['Not converted:', ...skipped].join('\n'),
+    canGrow && 'Do you want three brokers, with three replicas of every topic? A drill of your services needs them.',
+  ];
+  return paragraphs.filter(Boolean).join('\n\n');
 }

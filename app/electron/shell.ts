@@ -298,7 +298,7 @@ export class DesktopIntegration {
   /** Shows and starts the cluster of a project file, or of the project file in a folder. */
   async #openProject(path: string, isFolder: boolean): Promise<void> {
     try {
-      const file = isFolder ? await findOrConvertProjectFile(path, confirmConversion) : path;
+      const file = isFolder ? await findOrConvertProjectFile(path, askAboutConversion) : path;
       if (file === null) return;
       this.#lastFileDirectory = dirname(resolve(file));
       const id = await this.#workspaces.openProject(file, confirmTakeover);
@@ -359,9 +359,10 @@ export class DesktopIntegration {
   }
 }
 
-async function confirmConversion(question: ConversionQuestion): Promise<boolean> {
-  const buttons = ['Write highwater.yaml', 'Cancel'];
-  return (await showMessage({ type: 'question', ...question, buttons, defaultId: 0, cancelId: 1 })).response === 0;
+async function askAboutConversion({ choices, ...question }: ConversionQuestion): Promise<number | null> {
+  const [buttons, cancelId] = [[...choices, 'Cancel'], choices.length];
+  const { response } = await showMessage({ type: 'question', ...question, buttons, defaultId: 0, cancelId });
+  return response === cancelId ? null : response;
 }
 
 async function confirmTakeover({ name, file }: Parameters<ConfirmTakeover>[0]): Promise<boolean> {

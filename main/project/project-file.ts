@@ -138,10 +138,12 @@ const acl = v.strictObject({
   host: setting(text, 'The address of the client. Default: "*".'),
 });
 
-const servicesMax = 100;
+export const servicesMax = 100;
+export const instancesMax = 16;
+export const serviceNamePattern = /^[A-Za-z0-9][\w.-]{0,62}$/;
 const serviceName = v.pipe(
   v.string(),
-  v.regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'a service name has letters, digits, ".", "_" and "-", at most 63'),
+  v.regex(serviceNamePattern, 'a service name has letters, digits, ".", "_" and "-", at most 63'),
 );
 const composeFilesMax = 20;
 /** The name becomes an argument of `docker compose`, so it must not look like an option. */
@@ -162,7 +164,7 @@ const service = v.strictObject({
     v.record(v.pipe(v.string(), v.regex(/^[^=\s]+$/, 'the name of a variable has no "=" and no space')), word),
     'Environment variables. Their values can have placeholders.',
   ),
-  instances: setting(integer(1, 16), 'The number of processes or containers to run. Default: 1.'),
+  instances: setting(integer(1, instancesMax), 'The number of processes or containers to run. Default: 1.'),
   traffic: setting(v.boolean(), 'Runs the service only during a drill or on request. It is never judged.'),
   restarts: setting(v.boolean(), 'Whether it is started again after it exits with an error. Default: true.'),
   stopTimeout: setting(durationSchema, 'The time between SIGTERM and SIGKILL, such as 10s. Default: 30s.'),

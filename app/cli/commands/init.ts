@@ -1,15 +1,15 @@
 // `highwater init`: writes a starter project file, or converts compose files and Strimzi topics into one.
 
 import { existsSync, realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { convertFilesToProjectFile } from '../../../main/project/convert/convert-files.ts';
 import { renderConvertedProject, renderStarterProject } from '../../../main/project/convert/project-text.ts';
 import { loadProject } from '../../../main/project/load-project.ts';
 import { readTextFile } from '../../../main/project/read-project.ts';
-import { plural } from '../../../main/core/text/format.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';
-import { buildProjectFileHeader } from '../output/project-header.ts';
+import { buildProjectFileHeader, describeProjectContents } from '../output/project-header.ts';
 import { quotePath } from '../output/quote-path.ts';
 import { writeFile } from '../output/write-file.ts';
 import { parseArguments } from '../parse-options.ts';
@@ -38,22 +38,29 @@ export function run(args: string[]): Promise<number> {
   }
   const { disk } = nodeRuntime();
   const sources = sourcePaths.map((sourcePath) => ({ where: sourcePath, text: readTextFile(disk, sourcePath) }));
-  const conversion = sources.length === 0 ? null : convertFilesToProjectFile(sources);
-  const header = buildProjectFileHeader(out);
+  const conversion = sources.length === 0 ? null : convertFilesToProjectFile(sources, { directory: dirname(out) });
+  const header = buildProjectFileHeader(out, conversion?.composeName);
   const text = conversion === null ? renderStarterProject(header) : renderConvertedProject(header, conversion);
-  const { cluster, topics } = loadProject({ where: out, text, read: (path) => disk.readFile(path) });
+  const project = loadProject({ where: out, text, read: (path) => disk.readFile(path) });
+  const { cluster, topics, services } = project;
   writeFile(out, text);
   const skipped = conversion?.skipped ?? [];
   if (parsed.values.json === true) {
     console.log(
-      JSON.stringify({ file: out, brokers: cluster.brokers, topics: topics.map(({ name }) => name), skipped }),
+      JSON.stringify({
+        file: out,
+        brokers: cluster.brokers,
+        topics: topics.map(({ name }) => name),
+        services: services.map(({ name }) => name),
+        skipped,
+      }),
     );
     return Promise.resolve(0);
   }
   if (skipped.length > 0) console.error(['Not converted:', ...skipped.map((each) => `  ${each}`)].join('\n'));
-  const controllers = cluster.controllers ? `, ${plural(cluster.controllers, 'dedicated controller')}` : '';
-  const contents = `${plural(cluster.brokers ?? 3, 'broker')}${controllers} and ${plural(topics.length, 'topic')}`;
-  console.log(`Wrote ${out} with ${contents}. Start it with: highwater up --file ${quotePath(out)}`);
+  console.log(
+    `Wrote ${out} with ${describeProjectContents(project)}. Start it with: highwater up --file ${quotePath(out)}`,
+  );
   return Promise.resolve(0);
 }
 

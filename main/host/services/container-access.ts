@@ -46,7 +46,7 @@ export class ContainerAccess {
   #network: ContainerNetwork | null = null;
   #registryPort: number | null = null;
   readonly #relays = new Map<string, { readonly relay: Relay; address: OldAddress }>();
-  #connectionCount = 0;
+  readonly #singlePorts = new Map<string, number>();
   #queue: Promise<unknown> = Promise.resolve();
 
   constructor({ runtime, supervisor }: AccessOptions) {
@@ -66,10 +66,7 @@ export class ContainerAccess {
       this.#network = network;
       await serviceAddresses.routeContainers({ ...network, bindAddress });
       if (this.#registryPort !== null || this.#findRegistry() === null) return;
-      const port = assertDefined((await this.#freePorts.allocate(1))[0], 'an allocated port');
-      const problem = await this.#forward({ host: bindAddress, port, to: 'registry' });
-      if (problem !== null) throw new ClusterError('SERVICE_NOT_STARTED', problem);
-      this.#registryPort = port;
+      this.#registryPort = await this.#forwardFreePort({ to: 'registry' });
     });
   }
 
@@ -78,6 +75,21 @@ export class ContainerAccess {
     const registry = this.#findRegistry();
     if (registry === null || this.#network === null || this.#registryPort === null) return null;
     return `${registry.protocol}//${this.#network.hostName}:${this.#registryPort}`;
+  }
+
+  /**
+   * Returns one address that leads an instance to its own port on any running broker. It is for a setting that cannot
+   * hold a list. Call it after `open`. Throws ClusterError.
+   */
+  singleAddress(name: string, instance: number): Promise<string> {
+    return this.#enqueue(async () => {
+      const { hostName } = assertDefined(this.#network, 'the network of the containers');
+      const id = instanceIdOf(name, instance);
+      const identify = () => Promise.resolve({ name, instance });
+      const port = this.#singlePorts.get(id) ?? (await this.#forwardFreePort({ to: 'brokers', identify }));
+      this.#singlePorts.set(id, port);
+      return `${hostName}:${port}`;
+    });
   }
 
   /** Serves an old address, such as `kafka:9092`. Resolves with null, or with the reason why its port cannot be used. */
@@ -89,6 +101,7 @@ export class ContainerAccess {
     return this.#enqueue(async () => {
       for (const { relay } of this.#relays.values()) relay.close();
       this.#relays.clear();
+      this.#singlePorts.clear();
       const wasOpen = this.#network !== null;
       this.#network = this.#registryPort = null;
       await this.#freePorts.close();
@@ -106,6 +119,13 @@ export class ContainerAccess {
     return URL.parse(this.#supervisor.view.facts.schemaRegistryUrl ?? '');
   }
 
+  async #forwardFreePort(target: Pick<OldAddress, 'to' | 'identify'>): Promise<number> {
+    const port = assertDefined((await this.#freePorts.allocate(1))[0], 'an allocated port');
+    const problem = await this.#forward({ host: bindAddress, port, ...target });
+    if (problem !== null) throw new ClusterError('SERVICE_NOT_STARTED', problem);
+    return port;
+  }
+
   async #forward(address: OldAddress): Promise<string | null> {
     const { host, port } = address;
     const known = this.#relays.get(`${host}:${port}`);
@@ -114,7 +134,13 @@ export class ContainerAccess {
       known.address = address;
       return null;
     }
-    const choosePorts = (socket: Socket): Promise<readonly number[]> => this.#choosePorts(entry.address, socket);
+    let connectionCount = 0;
+    const choosePorts = async (socket: Socket): Promise<readonly number[]> => {
+      const ports = await this.#listTargetPorts(entry.address, socket);
+      // A broker that is cut off still accepts connections, so a client's next attempt must reach another one.
+      const first = connectionCount++ % Math.max(1, ports.length);
+      return [...ports.slice(first), ...ports.slice(0, first)];
+    };
     const entry = { address, relay: new Relay({ host, port, choosePorts }) };
     try {
       await entry.relay.open();
@@ -125,7 +151,7 @@ export class ContainerAccess {
     return null;
   }
 
-  async #choosePorts({ to, identify }: OldAddress, socket: Socket): Promise<readonly number[]> {
+  async #listTargetPorts({ to, identify }: OldAddress, socket: Socket): Promise<readonly number[]> {
     const { topology, serviceAddresses } = this.#supervisor;
     const project = { gateways: this.#network?.gateways ?? [] };
     // The target sees only this process, so the relay must refuse the other accounts in its place.
@@ -136,11 +162,6 @@ export class ContainerAccess {
       return registry === null ? [] : [Number(registry.port)];
     }
     const found = await identify?.(socket.remoteAddress ?? '');
-    const ports = serviceAddresses.listBootstrapPorts(
-      found ? instanceIdOf(found.name, found.instance) : sharedInstanceId,
-    );
-    // A broker that is cut off still accepts connections, so a client's next attempt must reach another one.
-    const first = this.#connectionCount++ % Math.max(1, ports.length);
-    return [...ports.slice(first), ...ports.slice(0, first)];
+    return serviceAddresses.listBootstrapPorts(found ? instanceIdOf(found.name, found.instance) : sharedInstanceId);
   }
 }

@@ -78,7 +78,10 @@ export function convertDefaults(
     else if (value !== (own[name] ?? kafkaDefault)) defaults.set(name, value);
   }
   if (unusable.length > 0) {
-    skipAt()(`Kafka's defaults ${unusable.join(', ')}: each is lowered to ${brokers}, the number of brokers`);
+    skipAt()(
+      `Kafka's defaults ${unusable.join(', ')}: each is lowered to ${brokers}, the number of brokers`,
+      'internal-replicas',
+    );
   }
   return defaults;
 }

@@ -32,6 +32,12 @@ export type ComposeService = {
   readonly script: string;
   /** The command of the health check, or an empty string if it is missing or disabled. */
   readonly healthcheck: string;
+  /** The names under which other containers reach this service. */
+  readonly hostNames: readonly string[];
+  /** The services that it depends on or links to. */
+  readonly dependencies: readonly string[];
+  /** The dependencies that must have exited successfully before it starts. */
+  readonly awaitedJobs: readonly string[];
   readonly fields: YamlMapping;
   /**
    * Returns a callback for reporting a skipped setting of this Compose service. The callback records why the setting
@@ -40,7 +46,7 @@ export type ComposeService = {
   readonly skipAt: (field?: string) => SkippedItemReporter;
 };
 
-const brokerImage =
+export const brokerImage =
   /^(?:.*\/)?(?:(?:cp-|cp-enterprise-|fv-)?kafka(?:-native|-kraft|-?\d[\d.]*)?|cp-server|confluent-local|redpanda|fast-data-dev)$/;
 const brokerVariable =
   /^KAFKA_(?:CFG_)?(?:ADVERTISED_(?:LISTENERS|HOST_NAME)|LISTENERS|PROCESS_ROLES|BROKER_ID|NODE_ID)$/;
@@ -72,8 +78,28 @@ export function readComposeServices(files: readonly ComposeFile[]): ComposeServi
       if (role === 'broker' || role === 'registry')
         skipAt('ports')(`the port ${text} of service ${name}: it comes from a variable without a default`);
     });
-    return { name, role, image, replicas, environment, ports, script, healthcheck, fields, skipAt };
+    const relations = { hostNames: readHostNames(name, children), ...readDependencies(children) };
+    return { name, role, image, replicas, environment, ports, script, healthcheck, ...relations, fields, skipAt };
   });
+}
+
+function readHostNames(name: string, fields: ComposeNode['children']): string[] {
+  const networks = [...(fields.get('networks')?.children.values() ?? [])];
+  const aliases = networks.flatMap(({ value }) => asList(asMapping(value)['aliases']));
+  const names = [fields.get('container_name')?.value, fields.get('hostname')?.value, ...aliases];
+  const literal = names.map((each) => substitute(scalarToText(each) ?? '')).filter((each) => /^[\w.-]+$/.test(each));
+  return [...new Set([name, ...literal])].filter((each) => each !== 'localhost');
+}
+
+function readDependencies(fields: ComposeNode['children']): Pick<ComposeService, 'dependencies' | 'awaitedJobs'> {
+  const conditions = [...(fields.get('depends_on')?.children ?? [])];
+  const listed = ['depends_on', 'links'].flatMap((field) => asList(fields.get(field)?.value));
+  const isJob = ({ value }: ComposeNode) => asMapping(value)['condition'] === 'service_completed_successfully';
+  return {
+    // A link can have an alias, as in `kafka:broker`.
+    dependencies: [...conditions.map(([name]) => name), ...listed.map((each) => String(each).replace(/:.*/, ''))],
+    awaitedJobs: conditions.flatMap(([name, node]) => (isJob(node) ? name : [])),
+  };
 }
 
 /** Whether the document looks like a compose file: it has a `services` or `include` key, or a top-level entry with an `image`. */
@@ -127,7 +153,7 @@ function readEnvironment(environment: ComposeNode | undefined): Map<string, Comp
  * Replaces `${NAME:-default}` and `${NAME-default}` with the default, and `$$` with `$`. Other variables stay as they
  * are.
  */
-function substitute(text: string): string {
+export function substitute(text: string): string {
   return text.replaceAll(/\$\$|\$\{\w+:?-((?:[^{}]|\{[^{}]*\})*)\}/g, (_, fallback: string | undefined) =>
     fallback === undefined ? '$' : substitute(fallback),
   );

@@ -8,7 +8,7 @@ import { standardAuthorizer } from '../load-project.ts';
 import { findVariableUse } from './compose-images.ts';
 import type { ComposeService, ComposeVariable } from './compose-services.ts';
 import { findOptionValues, parseSettingPairs } from './compose-topics.ts';
-import { parseNonNegativeInteger } from './conversion.ts';
+import { parseNonNegativeInteger, type NoteSubject } from './conversion.ts';
 
 export type BrokerSetting = ComposeVariable & { readonly variable: string };
 export type ComposeBroker = { readonly service: ComposeService; readonly settings: ReadonlyMap<string, BrokerSetting> };
@@ -95,7 +95,7 @@ export function convertBrokerSettings(
     seen.set(name, value);
     const converted = convertSetting(name, value, brokerCount);
     if ('value' in converted) configs.set(name, converted.value);
-    else skip(`${variable}: ${converted.reason}`);
+    else skip(`${variable}: ${converted.reason}`, converted.subject);
     if (configs.get(name) === standardAuthorizer)
       skip(
         `${variable}: ACLs will not apply to clients without a login, because User:ANONYMOUS is a super user; add users`,
@@ -104,7 +104,11 @@ export function convertBrokerSettings(
   return configs;
 }
 
-function convertSetting(name: string, value: string | null, brokers: number): { value: string } | { reason: string } {
+function convertSetting(
+  name: string,
+  value: string | null,
+  brokers: number,
+): { value: string } | { reason: string; subject?: NoteSubject } {
   if (value === null) return { reason: 'its value comes from a variable without a default' };
   // Replace any of Kafka's built-in authorizers with StandardAuthorizer. It applies ACLs in the same way as the
   // ZooKeeper-based ones.
@@ -120,6 +124,9 @@ function convertSetting(name: string, value: string | null, brokers: number): { 
   if (problem !== undefined && findBrokerConfig(name) === undefined) return { reason: 'Kafka 4 has no such setting' };
   const isReplicaCount = /replication\.factor$|min\.isr$|^min\.insync\.replicas$/.test(name);
   if (isReplicaCount && (parseNonNegativeInteger(value) ?? 0) > brokers)
-    return { reason: `${value} is more than the number of brokers` };
+    return {
+      reason: `${value} is more than the number of brokers`,
+      subject: /^(?:default|min)\./.test(name) ? 'replicas' : 'internal-replicas',
+    };
   return { value };
 }

@@ -1,14 +1,25 @@
-// Converts one or more compose files into a project's cluster and topics.
+// Converts one or more compose files into a project's cluster, topics and services.
 
 import { brokersMax, metricsPortOffset } from '../../cluster/supervisor/topology.ts';
 import { maxRackNameLength } from '../../contract/workspace-views.ts';
 import { controllersMax } from '../../core/nodes.ts';
-import type { ProjectFileCluster } from '../project-file.ts';
+import type { ProjectFile, ProjectFileCluster } from '../project-file.ts';
+import { convertClients } from './compose-clients.ts';
 import { convertDefaults, findImageDefaults } from './compose-defaults.ts';
+import {
+  addressOf,
+  advertisedListenersOf,
+  defaultRegistryPort,
+  localHost,
+  parseListeners,
+  registryListenersOf,
+  type Listener,
+} from './compose-listeners.ts';
 import type { ComposeFile } from './compose-merge.ts';
-import { readComposeServices, type ComposeService, type ComposeVariable } from './compose-services.ts';
+import { assignComposeRoles, mentionsAddress, type ComposeRoles } from './compose-roles.ts';
+import { readComposeServices, type ComposeService } from './compose-services.ts';
 import { brokerSettingsOf, convertBrokerSettings, type ComposeBroker } from './compose-settings.ts';
-import { findComposeTopics, findOptionValues } from './compose-topics.ts';
+import { findComposeTopics } from './compose-topics.ts';
 import { asMapping, parseNonNegativeInteger, parseConfigValues, type RawTopicDefinition } from './conversion.ts';
 
 export type DockerComposeConversion = {
@@ -16,14 +27,12 @@ export type DockerComposeConversion = {
   readonly cluster: ProjectFileCluster | null;
   readonly topics: readonly RawTopicDefinition[];
   readonly serviceNames: readonly string[];
-  /** The services that contribute nothing to the cluster. They have no note of their own. */
+  readonly declared: NonNullable<ProjectFile['services']>;
+  /** The services that have nothing to do with Kafka. Like the tools, they have no note of their own. */
   readonly unrelatedServiceNames: readonly string[];
+  readonly toolNames: readonly string[];
 };
 
-type Listener = { readonly name: string; readonly host: string; readonly port: number };
-
-const localHost = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\]|host\.docker\.internal)$/;
-const defaultRegistryPort = 8081;
 const highestFirstPort = 65_535 - 2 * metricsPortOffset;
 
 export function convertDockerComposeToProject(files: readonly ComposeFile[]): DockerComposeConversion {
@@ -32,14 +41,20 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
     skipAtLine(document.lineOf(['include']))(
       'include: an included file is read only if you name it as a further source',
     );
+  const roles = assignComposeRoles(services);
+  // Without a broker to replace, or in the first format of Compose files, the services cannot be run.
+  const canRun =
+    services.some(({ role }) => role === 'broker') &&
+    files.some((file) => 'services' in asMapping(file.document.value));
+  const clients = canRun ? services.filter(({ name }) => roles.clients.includes(name)) : [];
   const unrelatedServiceNames: string[] = [];
   const topics = services.flatMap((service) => {
+    const { name, skipAt } = service;
     const found = findComposeTopics(service);
-    if (found.length === 0 && mayCreateTopics(service))
-      service.skipAt()(
-        `service ${service.name}: it may create topics with a script, which is not read; add them to topics`,
-      );
-    else if (found.length === 0 && isUnrelated(service)) unrelatedServiceNames.push(service.name);
+    if (roles.scripts.includes(name))
+      skipAt()(`service ${name}: it may create topics with a script, which is not read; add them to topics`);
+    else if (clients.includes(service) || roles.tools.includes(name)) return found;
+    else if (found.length === 0 && isUnrelated(service)) unrelatedServiceNames.push(name);
     else reportUnread(service, found.length > 0);
     return found;
   });
@@ -53,14 +68,10 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
     service.skipAt()(`service ${service.name}: a cluster has at most ${brokersMax} brokers`);
   }
   const serviceNames = services.map(({ name }) => name);
-  const cluster = brokers.length === 0 ? null : convertCluster(brokers, services);
-  return { cluster, topics, serviceNames, unrelatedServiceNames };
+  const cluster = brokers.length === 0 ? null : convertCluster(brokers, services, roles);
+  const declared = convertClients(clients);
+  return { cluster, topics, serviceNames, declared, unrelatedServiceNames, toolNames: roles.tools };
 }
-
-/** A mounted or built-in script cannot be read, but the names of the service and of its command often reveal its job. */
-const mayCreateTopics = ({ role, name, script }: ComposeService): boolean =>
-  role === 'other' &&
-  /(?:create|make|init|setup)[-_]?(?:kafka[-_])?topics?\b|topics?[-_](?:init|setup|creat)/i.test(`${name} ${script}`);
 
 /** A service that extends another or has no image is not known to be unrelated, because it may be a broker. */
 const isUnrelated = ({ role, fields }: ComposeService): boolean =>
@@ -90,7 +101,11 @@ function reportUnread({ name, role, fields, script, skipAt }: ComposeService, cr
   if (script !== '') skipAt('command')(`the command of service ${name}: scripts are never run`);
 }
 
-function convertCluster(brokers: readonly ComposeBroker[], services: readonly ComposeService[]): ProjectFileCluster {
+function convertCluster(
+  brokers: readonly ComposeBroker[],
+  services: readonly ComposeService[],
+  roles: ComposeRoles,
+): ProjectFileCluster {
   const valueOf = ({ settings }: ComposeBroker, name: string) => settings.get(name)?.value ?? undefined;
   const ids = brokers.flatMap(
     (broker) => parseNonNegativeInteger(valueOf(broker, 'node.id') ?? valueOf(broker, 'broker.id')) ?? [],
@@ -128,7 +143,7 @@ function convertCluster(brokers: readonly ComposeBroker[], services: readonly Co
     host: first !== undefined && advertisedHostOf(first, ports[0]) === 'localhost' ? 'localhost' : undefined,
     profile: 'kafka',
     quickRejoin: false,
-    ...convertRegistry(services, (port) => ports.includes(port)),
+    ...convertRegistry(services, roles, (port) => ports.includes(port)),
     configs: allConfigs.length === 0 ? undefined : parseConfigValues(allConfigs),
   };
 }
@@ -164,19 +179,6 @@ function convertPorts(brokers: readonly ComposeBroker[]): number[] {
     previous = port;
   }
   return ports;
-}
-
-/** Returns the text of an address, whose host may be a variable. */
-const addressOf = (variable: ComposeVariable | undefined): string | undefined =>
-  variable?.value ?? (variable?.unresolved || undefined);
-
-function advertisedListenersOf({ service, settings }: ComposeBroker): Listener[] {
-  const words = service.script.replaceAll(/["']/g, '').split(/\s+/);
-  const ofVariable = addressOf(service.environment.get('REDPANDA_ADVERTISE_KAFKA_ADDRESS'));
-  const redpandaAddress = findOptionValues(words, '--advertise-kafka-addr')[0] ?? ofVariable;
-  const advertised = addressOf(settings.get('advertised.listeners')) ?? redpandaAddress;
-  const listeners = parseListeners(advertised ?? '');
-  return listeners.length > 0 ? listeners : parseListeners(addressOf(settings.get('listeners')) ?? '');
 }
 
 /** Returns the host that a broker advertises to the clients outside Docker, which connect to `clientPort`. */
@@ -223,22 +225,17 @@ function clientPortOf({ service, settings }: ComposeBroker): number | undefined 
   return service.ports.get(9092) ?? [...hostPorts].find((port) => port % 10_000 >= 9091 && port % 10_000 <= 9099);
 }
 
-function parseListeners(text: string): Listener[] {
-  return text.split(',').flatMap((entry) => {
-    const [, name = 'PLAINTEXT', host = '', port] = /^(?:([\w-]+):\/\/)?(.*):(\d+)$/.exec(entry.trim()) ?? [];
-    return port === undefined ? [] : [{ name: name.toUpperCase(), host, port: Number(port) }];
-  });
-}
-
 function convertRegistry(
   services: readonly ComposeService[],
+  { clients, registryAddresses }: ComposeRoles,
   isBrokerPort: (port: number) => boolean,
 ): Pick<ProjectFileCluster, 'schemaRegistry' | 'schemaRegistryPort'> {
+  const isUsed = services.some((each) => clients.includes(each.name) && mentionsAddress(each, registryAddresses));
   const isBuiltIn = ({ role, image, script, ports, environment }: ComposeService) =>
     role === 'broker' &&
     (script.includes('--schema-registry-addr') ||
       environment.has('REDPANDA_SCHEMA_REGISTRY_ADDRESS') ||
-      (/redpanda|fast-data-dev/.test(image) && ports.has(defaultRegistryPort)));
+      (/redpanda|fast-data-dev/.test(image) && (isUsed || ports.has(defaultRegistryPort))));
   const [registry, ...others] = [...services.filter(({ role }) => role === 'registry'), ...services.filter(isBuiltIn)];
   if (registry === undefined) return {};
   for (const { name, skipAt } of others.filter(({ role }) => role === 'registry')) {
@@ -259,15 +256,4 @@ function convertRegistry(
   const published = candidates.filter((port) => !secured.includes(port)).map((port) => registry.ports.get(port));
   const port = published.find((each) => each !== undefined && each >= 1024 && each <= 65_535 && !isBrokerPort(each));
   return { schemaRegistry: true, schemaRegistryPort: port };
-}
-
-/** Returns a registry's listeners. Redpanda's listener for clients outside Docker is usually its last, and comes first. */
-function registryListenersOf({ environment, script }: ComposeService): Listener[] {
-  const valueOf = (name: string) => addressOf(environment.get(name)) ?? '';
-  const redpanda = findOptionValues(script.replaceAll(/["']/g, '').split(/\s+/), '--schema-registry-addr');
-  return [
-    ...parseListeners(valueOf('SCHEMA_REGISTRY_LISTENERS')),
-    ...parseListeners(`:${valueOf('KARAPACE_PORT')}`),
-    ...parseListeners(redpanda.join() || valueOf('REDPANDA_SCHEMA_REGISTRY_ADDRESS')).toReversed(),
-  ];
 }

@@ -8,7 +8,10 @@ import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
 /**
  * Reports that an item of the source file is not converted, and why. The function adds the item's file name and line.
  */
-export type SkippedItemReporter = (message: string) => void;
+export type SkippedItemReporter = (message: string, subject?: NoteSubject) => void;
+
+/** Marks the notes that the app's dialog leaves out, or that no longer apply once the cluster has three brokers. */
+export type NoteSubject = 'internal-topic' | 'internal-replicas' | 'replicas';
 
 /** A topic as it is defined in a compose or Strimzi file. Its values are unvalidated strings. */
 export type RawTopicDefinition = {
@@ -69,7 +72,8 @@ export function convertToProjectFileTopics(
   for (const topic of topics.filter(({ isChange }) => isChange !== true)) {
     const { name, skip } = topic;
     if (!topicNamePattern.test(name)) skip(`topic "${name}": this is not a literal, valid topic name`);
-    else if (isInternalOrSchemasTopic(name)) skip(`topic ${name}: the cluster creates its internal topics itself`);
+    else if (isInternalOrSchemasTopic(name))
+      skip(`topic ${name}: the cluster creates its internal topics itself`, 'internal-topic');
     else if (converted.has(name)) skip(`topic ${name}: it is already defined`);
     else converted.set(name, convertTopic(topic, brokers));
   }
@@ -101,7 +105,7 @@ function convertTopic({ name, skip, ...topic }: RawTopicDefinition, brokers: num
       count === undefined || count < 1
         ? 'it is not a positive number'
         : `the cluster has only ${plural(max, 'broker')}`;
-    skip(`${label} ${text} of topic ${name}: ${reason}`);
+    skip(`${label} ${text} of topic ${name}: ${reason}`, max === brokers ? 'replicas' : undefined);
     return undefined;
   };
   const partitions = countOf('partition count', topic.partitions, Infinity);

@@ -304,6 +304,6 @@ test('services that are unrelated to Kafka share the last note, unless they may 
   const notes = skipped.split('\n');
   expect(notes[0]).toContain('volumes of service kafka');
   expect(skipped).toContain('extends of service second');
-  expect(notes.at(-1)).toBe('2 services that are not brokers or schema registries: db, web site');
+  expect(notes.at(-1)).toBe('2 services that are not brokers or their clients: db, web site');
   expect(skipped).not.toContain('service db');
 });

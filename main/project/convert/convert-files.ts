@@ -1,5 +1,6 @@
 // Converts compose files and `KafkaTopic` resources into one project file.
 
+import { dirname, relative, resolve, sep } from 'node:path';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { brokersMax } from '../../cluster/supervisor/topology.ts';
 import { maxProjectFileLength } from '../../contract/project-source.ts';
@@ -7,25 +8,52 @@ import { parseYamlDocuments } from '../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError } from '../../serde/yaml/yaml-file.ts';
 import type { FileProblem } from '../../core/text/file-problems.ts';
 import type { ComposeFile } from './compose-merge.ts';
-import { isComposeFile } from './compose-services.ts';
+import { isComposeFile, substitute } from './compose-services.ts';
 import { convertDockerComposeToProject } from './compose.ts';
 import {
   convertToProjectFileTopics,
+  asList,
   asMapping,
   parseNonNegativeInteger,
+  scalarToText,
+  type NoteSubject,
   type SkippedItemReporter,
   type RawTopicDefinition,
 } from './conversion.ts';
+import { growProjectFile } from './grow-file.ts';
 import type { ProjectConversionResult } from './project-text.ts';
 import { findResourceTopics } from './topic-resources.ts';
 
 export type SourceFile = { readonly where: string; readonly text: string };
+
+export type ConversionOptions = {
+  /** The folder of the project file, relative to the same folder as the sources. The default is that folder itself. */
+  readonly directory?: string;
+  /** If true, a cluster of one or two brokers gets three, and three replicas of every topic. */
+  readonly grows?: boolean;
+};
+
+export type FileConversion = ProjectConversionResult & {
+  /** The `name` of the compose files, or null if they have no literal one. */
+  readonly composeName: string | null;
+  /** The entries of `skipped` that are not about Kafka's internal topics. */
+  readonly mainNotes: readonly string[];
+};
+
+type Note = {
+  readonly file: number;
+  readonly line: number;
+  readonly text: string;
+  readonly subject?: NoteSubject | undefined;
+};
+type ComposeSource = ComposeFile & { readonly where: string };
 
 const defaultBrokers = 3;
 const unknownBrokersNote =
   "the brokers' settings: they are read only from a compose file, so Highwater's defaults apply (3 replicas, min.insync.replicas=2, short timeouts)";
 const keptDefaultsComment = ` The profile, quickRejoin and configs keep the defaults that the compose file relies on.
  For a failover in about one second instead of ten, set profile: laptop.`;
+const grownComment = keptDefaultsComment.replace('relies on.', 'relies on, except for replication.');
 
 class SourceFileError extends InvalidFileError {
   readonly code = 'BAD_SOURCE_FILE';
@@ -36,22 +64,37 @@ class SourceFileError extends InvalidFileError {
 const toOneLine = (text: string): string => text.replaceAll(/[\s\p{C}]+/gu, ' ');
 
 /** Returns one note for all these services, so that they do not bury the notes about Kafka. */
-function describeUnrelatedServices(names: readonly string[]): readonly string[] {
+function describeServices(names: readonly string[], one: string, many: string): readonly string[] {
   if (names.length === 0) return [];
   return [
-    toOneLine(
-      names.length === 1
-        ? `service ${names.join()}: it is not a broker or a schema registry`
-        : `${names.length} services that are not brokers or schema registries: ${names.join(', ')}`,
-    ),
+    toOneLine(names.length === 1 ? `service ${names.join()}: ${one}` : `${names.length} ${many}: ${names.join(', ')}`),
   ];
 }
 
+/** Lists the files for `docker compose -f`. Compose reads an included file by itself, and relative to its own folder. */
+function listComposePaths(sources: readonly ComposeSource[], directory: string): string[] {
+  const included = sources.flatMap(({ where, document }) =>
+    asList(asMapping(document.value)['include'])
+      .flatMap((entry) => asMapping(entry)['path'] ?? entry)
+      .map((path) => resolve(dirname(where), scalarToText(path) ?? '')),
+  );
+  const paths = new Set(sources.map(({ where }) => resolve(where))).difference(new Set(included));
+  return [...paths].map((path) => relative(directory, path).replaceAll(sep, '/'));
+}
+
+function findComposeName(sources: readonly ComposeSource[]): string | null {
+  const name = sources.flatMap(({ document }) => scalarToText(asMapping(document.value)['name']) ?? []).at(-1);
+  return name === undefined || substitute(name).includes('$') ? null : substitute(name);
+}
+
 /** Throws InvalidFileError if a file is invalid, and ClusterError if the files define neither a broker nor a topic. */
-export function convertFilesToProjectFile(sources: readonly SourceFile[]): ProjectConversionResult {
-  const skipped: { readonly file: number; readonly line: number; readonly text: string }[] = [];
+export function convertFilesToProjectFile(
+  sources: readonly SourceFile[],
+  options: ConversionOptions = {},
+): FileConversion {
+  const skipped: Note[] = [];
   const resourceTopics: RawTopicDefinition[] = [];
-  const composeFiles: ComposeFile[] = [];
+  const composeFiles: ComposeSource[] = [];
   let topicsBeforeCompose = 0;
   let hasInclude = false;
   for (const [file, { where, text }] of sources.entries()) {
@@ -60,8 +103,8 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
       throw toError([{ path: [], message: `it has more than ${maxProjectFileLength} characters` }]);
     const skipAtLine =
       (line: number): SkippedItemReporter =>
-      (message) =>
-        void skipped.push({ file, line, text: toOneLine(`${where}, line ${line}: ${message}`) });
+      (message, subject) =>
+        void skipped.push({ file, line, subject, text: toOneLine(`${where}, line ${line}: ${message}`) });
     for (const document of parseYamlDocuments(text, toError)) {
       const root = asMapping(document.value);
       hasInclude ||= 'include' in root;
@@ -70,7 +113,7 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
         continue;
       }
       if (composeFiles.length === 0) topicsBeforeCompose = resourceTopics.length;
-      composeFiles.push({ document, skipAtLine });
+      composeFiles.push({ where, document, skipAtLine });
     }
   }
   const compose = convertDockerComposeToProject(composeFiles);
@@ -89,14 +132,34 @@ export function convertFilesToProjectFile(sources: readonly SourceFile[]): Proje
   const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);
   const brokers = cluster?.brokers ?? Math.min(brokersMax, Math.max(defaultBrokers, ...replicas));
   const converted = convertToProjectFileTopics(topics, brokers);
-  const sorted = skipped.toSorted((a, b) => a.file - b.file || a.line - b.line).map(({ text }) => text);
+  const paths =
+    Object.keys(compose.declared).length === 0 ? [] : listComposePaths(composeFiles, options.directory ?? '.');
+  const file = {
+    cluster: cluster ?? { brokers },
+    topics: Object.keys(converted).length === 0 ? undefined : converted,
+    ...(paths.length > 0 && { compose: paths.length === 1 ? paths[0] : paths, services: compose.declared }),
+  };
+  const grows = options.grows === true && brokers < defaultBrokers;
+  const listNotes = (omitted: readonly (NoteSubject | undefined)[]): string[] => [
+    ...new Set(
+      skipped
+        .filter(({ subject }) => !omitted.includes(subject))
+        .toSorted((a, b) => a.file - b.file || a.line - b.line)
+        .map(({ text }) => text),
+    ),
+    ...(cluster === null ? [unknownBrokersNote] : []),
+    ...describeServices(compose.toolNames, 'it is a tool for Kafka', 'tools for Kafka'),
+    ...describeServices(
+      compose.unrelatedServiceNames,
+      'it is not a broker or a client of one',
+      'services that are not brokers or their clients',
+    ),
+  ];
   return {
-    file: { cluster: cluster ?? { brokers }, topics: Object.keys(converted).length === 0 ? undefined : converted },
-    skipped: [
-      ...new Set(sorted),
-      ...(cluster === null ? [unknownBrokersNote] : []),
-      ...describeUnrelatedServices(compose.unrelatedServiceNames),
-    ],
-    clusterComment: cluster === null ? undefined : keptDefaultsComment,
+    file: grows ? growProjectFile(file) : file,
+    composeName: findComposeName(composeFiles),
+    skipped: listNotes(grows ? ['replicas', 'internal-replicas'] : []),
+    mainNotes: listNotes(['internal-topic', 'internal-replicas']),
+    clusterComment: cluster === null ? undefined : grows ? grownComment : keptDefaultsComment,
   };
 }

@@ -60,7 +60,12 @@ export function renderConvertedProject(header: ProjectHeader, conversion: Projec
   });
   const cluster = document.get('cluster');
   if (isMap(cluster)) cluster.commentBefore = clusterComment ?? null;
+  const services = document.get('services');
+  if (isMap(services)) for (const { value } of services.items) if (isMap(value)) value.flow = true;
   const notes = skipped.length === 0 ? [] : ['', '# Not converted:', ...skipped.map((each) => `# - ${each}`)];
-  const body = document.toString({ lineWidth: 0, flowCollectionPadding: false }).trimEnd();
+  const body = document
+    .toString({ lineWidth: 0, flowCollectionPadding: false })
+    .replaceAll(/: \{(compose: .*)\}$/gm, ': { $1 }')
+    .trimEnd();
   return `${[...headerLines(header), body, ...notes].join('\n')}\n`;
 }

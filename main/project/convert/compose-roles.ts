@@ -1,0 +1,99 @@
+// Decides what becomes of each service of a compose file: the cluster replaces it, the project file declares it, or it is
+// left alone. The conversion and the override that runs the services both use this, so that they agree.
+
+import { topicNamePattern } from '../project-file.ts';
+import {
+  findComposeAddresses,
+  listVisibleAddresses,
+  toAddressPattern,
+  type ComposeAddress,
+  type ComposeAddresses,
+} from './compose-addresses.ts';
+import { addressOf } from './compose-listeners.ts';
+import { brokerImage, readComposeServices, type ComposeService } from './compose-services.ts';
+import { findComposeTopics } from './compose-topics.ts';
+
+export type ReplacedRole = Exclude<ComposeService['role'], 'other'> | 'topic-creator';
+
+export type ComposeRoles = ComposeAddresses & {
+  /** The services whose work the cluster does. */
+  readonly replaced: ReadonlyMap<string, ReplacedRole>;
+  /** The user's own services that use a broker or the registry. */
+  readonly clients: readonly string[];
+  /** Other tools for Kafka, such as a console or Kafka Connect. */
+  readonly tools: readonly string[];
+  /** The services that seem to create topics with a script that cannot be read. */
+  readonly scripts: readonly string[];
+};
+
+const toolImage = new RegExp(
+  `(?:^|[/-])(?:${`kafka-?ui kafdrop akhq kafkahq kowl kouncil kpow(?:-\\w+)? cmak kafka-manager kafka-?magic kafka-eagle efak
+  kafka-connect(?:-base|-datagen|-ui)? server-connect(?:-base|-datagen)? control-center(?:-next-gen)? ksql(?:db)?-(?:server|cli|examples)
+  kafka-rest rest-proxy kafka[-_](?:lag-)?exporter kminion burrow kcat kafkacat kafkactl kafka-tools topics-ui registry-ui
+  cruise-control karapace debezium-ui jikkou topicctl`
+    .split(/\s+/)
+    .join('|')})$|conduktor|lensesio|debezium/connect|(?:redpanda\\w*(?:-data)?|vectorized)/(?:console|connectors)`,
+);
+/** These variables identify a tool whose image the user builds, usually to add plugins. */
+const toolVariable =
+  /^(?:(?:CONNECT|KSQL|KAFKA_REST|CONTROL_CENTER)_BOOTSTRAP_SERVERS|KAFKA_CLUSTERS_0_\w+|CONFIG_STORAGE_TOPIC|AKHQ_CONFIGURATION)$/;
+/** These often wait for a broker that they never connect to. */
+const infrastructureImage =
+  /(?:^|\/)(?:prometheus|grafana|jmx[-_]\w*-?exporter|postgres\w*|postgis|mysql|mariadb|mongo(?:db|-express)?|redis|valkey|cassandra|minio|elasticsearch|kibana|zipkin|nginx|traefik|haproxy|adminer|pgadmin4|keycloak)$/;
+const kafkaVariable = /KAFKA|REDPANDA|BOOTSTRAP_?SERVERS?/i;
+const creatorName =
+  /(?:create|make|init|setup)[-_]?(?:kafka[-_]?)?topics?\b|topics?[-_]?(?:init|setup|creat)|kafka[-_]?(?:init|setup)|(?:init|setup)[-_]?kafka/i;
+
+const isTool = ({ image, environment }: ComposeService): boolean =>
+  toolImage.test(image) || environment.keys().some((name) => toolVariable.test(name));
+
+/** Whether one of a service's settings has one of the addresses. */
+export function mentionsAddress(
+  { environment, script }: ComposeService,
+  addresses: readonly ComposeAddress[],
+): boolean {
+  const pattern = new RegExp(toAddressPattern(addresses));
+  return pattern.test(script) || environment.values().some((variable) => pattern.test(addressOf(variable) ?? ''));
+}
+
+export function assignComposeRoles(services: readonly ComposeService[]): ComposeRoles {
+  const addresses = findComposeAddresses(services);
+  const replaced = new Map<string, ReplacedRole>();
+  const roles = { clients: [] as string[], tools: [] as string[], scripts: [] as string[] };
+  const undecided: ComposeService[] = [];
+  const jobs = new Set(services.flatMap(({ awaitedJobs }) => awaitedJobs));
+  for (const service of services) {
+    const { name, role, image, script, fields } = service;
+    const hasKafkaImage = brokerImage.test(image) && !('build' in fields);
+    if (role !== 'other') replaced.set(name, role);
+    else if (findComposeTopics(service).some((topic) => topicNamePattern.test(topic.name))) {
+      // A service can also create its own topics before it starts its real work.
+      if (hasKafkaImage || jobs.has(name) || creatorName.test(name)) replaced.set(name, 'topic-creator');
+      else if (isTool(service)) roles.tools.push(name);
+      else undecided.push(service);
+    } else if (creatorName.test(`${name} ${script}`) || (hasKafkaImage && runsScript(service)))
+      roles.scripts.push(name);
+    else if (hasKafkaImage || isTool(service)) roles.tools.push(name);
+    else undecided.push(service);
+  }
+  const usesCluster = (service: ComposeService): boolean => {
+    const { brokers, registry } = listVisibleAddresses(addresses, service.fields['network_mode']);
+    if (mentionsAddress(service, [...brokers, ...registry])) return true;
+    // The address can also be in a file of variables, in the user's environment or in the image.
+    if (service.environment.keys().some((name) => kafkaVariable.test(name))) return true;
+    const waits = service.dependencies.some((name) => replaced.has(name) || roles.scripts.includes(name));
+    return waits && !infrastructureImage.test(service.image);
+  };
+  // A job that others wait for, such as a migration, is started as their dependency.
+  roles.clients = undecided.filter((each) => !jobs.has(each.name) && usesCluster(each)).map(({ name }) => name);
+  return { ...addresses, ...roles, replaced };
+}
+
+const runsScript = ({ script, fields }: ComposeService): boolean =>
+  /--create\b|\btopic create\b/.test(script) || ('volumes' in fields && /(?<!kafka-[\w-]+)\.sh\b/.test(script));
+
+/** `config` is the parsed output of `docker compose config --format json`. */
+export function findComposeRoles(config: unknown): ComposeRoles {
+  const document = { value: config, lineOf: () => 1, tagOf: () => undefined };
+  return assignComposeRoles(readComposeServices([{ document, skipAtLine: () => () => undefined }]));
+}
