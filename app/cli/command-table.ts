@@ -184,7 +184,10 @@ export const commands = {
     summary: 'write a project file',
     forms: [
       ['', 'Writes a starter highwater.yaml, which describes the cluster that a project needs.'],
-      ['--from FILE…', 'Merges and converts compose or Strimzi KafkaTopic files, and lists what it skipped.'],
+      [
+        '--from FILE…',
+        'Converts compose files with their services, or Strimzi KafkaTopic files, and lists what it skipped.',
+      ],
     ],
     takesArguments: true,
     options: {

@@ -17,17 +17,18 @@ function convertStopTimeout({ fields }: ComposeService): string | undefined {
   return ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`;
 }
 
-function findObstacle({ name, fields, replicas }: ComposeService, declaredCount: number): string | null {
+/** Whether `docker compose up` leaves the service out unless it is requested. */
+export const isOptional = ({ fields, replicas }: ComposeService): boolean =>
+  asList(fields['profiles']).length > 0 || replicas === 0;
+
+function findObstacle({ name }: ComposeService, declaredCount: number): string | null {
   if (!serviceNamePattern.test(name)) return 'a project file cannot have a service of this name';
-  if (declaredCount >= servicesMax) return `a project file has at most ${servicesMax} services`;
-  const advice = `; to run it, add "${name}: { compose: ${name} }" to services`;
-  if (asList(fields['profiles']).length > 0) return `Compose starts it only with a profile${advice}`;
-  return replicas === 0 ? `it has no replicas${advice}` : null;
+  return declaredCount >= servicesMax ? `a project file has at most ${servicesMax} services` : null;
 }
 
 export function convertClients(clients: readonly ComposeService[]): FileServices {
   const declared = new Map<string, FileServices[string]>();
-  for (const service of clients) {
+  for (const service of clients.filter((each) => !isOptional(each))) {
     const { name, replicas, skipAt } = service;
     const obstacle = findObstacle(service, declared.size);
     if (obstacle !== null) {

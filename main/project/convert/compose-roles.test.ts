@@ -34,6 +34,7 @@ services:
   mail: { build: mail, environment: { KAFKA_URL: '\${URL}' } }
   stock: { build: stock, command: 'sh -c "kafka-topics --bootstrap-server events:29092 --create --topic stock; ./run"' }
   load: { build: load, profiles: [test], depends_on: [kafka] }
+  worker: { build: worker, env_file: .env }
   web: { build: web, depends_on: [payments], environment: { API: 'my-kafka:29092', OWN: 'localhost:9092' } }
 `;
 const roles = findComposeRoles(parse(text));
@@ -61,7 +62,8 @@ test('the project file declares the clients, and names the compose files relativ
   const conversion = convertFilesToProjectFile(sources, { directory: 'dev' });
   const rendered = renderConvertedProject({ name: 'shop', fileName: 'h.yaml', schemaPath: null }, conversion);
   expect(rendered).toContain('compose: ../deploy/compose.yml\n');
-  expect(rendered).toContain('  audit: { compose: audit }\n');
+  expect(rendered).toContain('  mail: { compose: mail }\n');
+  expect(rendered).toContain('  audit: { compose: audit } # It depends on the broker.');
   expect(loadProject({ where: 'h.yaml', text: rendered, read: () => new Uint8Array() }).services).toMatchObject([
     { name: 'payments', instances: 2, stopTimeoutMs: 90_000 },
     { name: 'audit' },
@@ -71,7 +73,8 @@ test('the project file declares the clients, and names the compose files relativ
   expect(conversion.composeName).toBe('shop');
   const notes = conversion.skipped.join('\n');
   expect(notes).toContain('service more: it may create topics with a script');
-  expect(notes).toContain('service load: Compose starts it only with a profile');
+  expect(notes).toContain('service load: Compose starts it only on request');
+  expect(notes).toContain('service worker: its env_file is not read, so it may use the broker');
   expect(notes).toContain('2 tools for Kafka: ui, connect');
 });
 

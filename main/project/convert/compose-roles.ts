@@ -20,6 +20,8 @@ export type ComposeRoles = ComposeAddresses & {
   readonly replaced: ReadonlyMap<string, ReplacedRole>;
   /** The user's own services that use a broker or the registry. */
   readonly clients: readonly string[];
+  /** The clients that depend on a broker, but have no setting for it. They may never connect. */
+  readonly presumedClients: readonly string[];
   /** Other tools for Kafka, such as a console or Kafka Connect. */
   readonly tools: readonly string[];
   /** The services that seem to create topics with a script that cannot be read. */
@@ -39,7 +41,7 @@ const toolVariable =
   /^(?:(?:CONNECT|KSQL|KAFKA_REST|CONTROL_CENTER)_BOOTSTRAP_SERVERS|KAFKA_CLUSTERS_0_\w+|CONFIG_STORAGE_TOPIC|AKHQ_CONFIGURATION)$/;
 /** These often wait for a broker that they never connect to. */
 const infrastructureImage =
-  /(?:^|\/)(?:prometheus|grafana|jmx[-_]\w*-?exporter|postgres\w*|postgis|mysql|mariadb|mongo(?:db|-express)?|redis|valkey|cassandra|minio|elasticsearch|kibana|zipkin|nginx|traefik|haproxy|adminer|pgadmin4|keycloak)$/;
+  /(?:^|\/)(?:prometheus|grafana|jmx[-_]\w*-?exporter|postgres\w*|postgis|mysql|mariadb|mongo(?:db|-express)?|redis|valkey|cassandra|minio|elasticsearch|kibana|zipkin|nginx|traefik|haproxy|adminer|pgadmin4|keycloak|eureka(?:-server)?)$/;
 const kafkaVariable = /KAFKA|REDPANDA|BOOTSTRAP_?SERVERS?/i;
 const creatorName =
   /(?:create|make|init|setup)[-_]?(?:kafka[-_]?)?topics?\b|topics?[-_]?(?:init|setup|creat)|kafka[-_]?(?:init|setup)|(?:init|setup)[-_]?kafka/i;
@@ -59,7 +61,7 @@ export function mentionsAddress(
 export function assignComposeRoles(services: readonly ComposeService[]): ComposeRoles {
   const addresses = findComposeAddresses(services);
   const replaced = new Map<string, ReplacedRole>();
-  const roles = { clients: [] as string[], tools: [] as string[], scripts: [] as string[] };
+  const roles = { tools: [] as string[], scripts: [] as string[] };
   const undecided: ComposeService[] = [];
   const jobs = new Set(services.flatMap(({ awaitedJobs }) => awaitedJobs));
   for (const service of services) {
@@ -76,17 +78,19 @@ export function assignComposeRoles(services: readonly ComposeService[]): Compose
     else if (hasKafkaImage || isTool(service)) roles.tools.push(name);
     else undecided.push(service);
   }
-  const usesCluster = (service: ComposeService): boolean => {
+  const hasSetting = (service: ComposeService): boolean => {
     const { brokers, registry } = listVisibleAddresses(addresses, service.fields['network_mode']);
-    if (mentionsAddress(service, [...brokers, ...registry])) return true;
-    // The address can also be in a file of variables, in the user's environment or in the image.
-    if (service.environment.keys().some((name) => kafkaVariable.test(name))) return true;
-    const waits = service.dependencies.some((name) => replaced.has(name) || roles.scripts.includes(name));
-    return waits && !infrastructureImage.test(service.image);
+    // A variable's value can also come from the user's environment.
+    const hasVariable = service.environment.keys().some((name) => kafkaVariable.test(name));
+    return hasVariable || mentionsAddress(service, [...brokers, ...registry]);
   };
+  // The address can also be in a file of variables, or in the image.
+  const waitsForCluster = ({ dependencies, image }: ComposeService): boolean =>
+    dependencies.some((name) => replaced.has(name) || roles.scripts.includes(name)) && !infrastructureImage.test(image);
   // A job that others wait for, such as a migration, is started as their dependency.
-  roles.clients = undecided.filter((each) => !jobs.has(each.name) && usesCluster(each)).map(({ name }) => name);
-  return { ...addresses, ...roles, replaced };
+  const clients = undecided.filter((each) => !jobs.has(each.name) && (hasSetting(each) || waitsForCluster(each)));
+  const presumedClients = clients.filter((each) => !hasSetting(each)).map(({ name }) => name);
+  return { ...addresses, ...roles, replaced, clients: clients.map(({ name }) => name), presumedClients };
 }
 
 const runsScript = ({ script, fields }: ComposeService): boolean =>

@@ -4,7 +4,7 @@ import { brokersMax, metricsPortOffset } from '../../cluster/supervisor/topology
 import { maxRackNameLength } from '../../contract/workspace-views.ts';
 import { controllersMax } from '../../core/nodes.ts';
 import type { ProjectFile, ProjectFileCluster } from '../project-file.ts';
-import { convertClients } from './compose-clients.ts';
+import { convertClients, isOptional } from './compose-clients.ts';
 import { convertDefaults, findImageDefaults } from './compose-defaults.ts';
 import {
   addressOf,
@@ -28,9 +28,10 @@ export type DockerComposeConversion = {
   readonly topics: readonly RawTopicDefinition[];
   readonly serviceNames: readonly string[];
   readonly declared: NonNullable<ProjectFile['services']>;
-  /** The services that have nothing to do with Kafka. Like the tools, they have no note of their own. */
-  readonly unrelatedServiceNames: readonly string[];
-  readonly toolNames: readonly string[];
+  /** The declared services that may never connect, because they only depend on a broker. */
+  readonly presumedClients: readonly string[];
+  /** The services that are left out and share a note, by the reason. */
+  readonly undeclared: Readonly<Record<'optional' | 'unknown' | 'tools' | 'unrelated', readonly string[]>>;
 };
 
 const highestFirstPort = 65_535 - 2 * metricsPortOffset;
@@ -47,14 +48,15 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
     services.some(({ role }) => role === 'broker') &&
     files.some((file) => 'services' in asMapping(file.document.value));
   const clients = canRun ? services.filter(({ name }) => roles.clients.includes(name)) : [];
-  const unrelatedServiceNames: string[] = [];
+  const [unrelated, unknown]: [string[], string[]] = [[], []];
   const topics = services.flatMap((service) => {
     const { name, skipAt } = service;
     const found = findComposeTopics(service);
     if (roles.scripts.includes(name))
       skipAt()(`service ${name}: it may create topics with a script, which is not read; add them to topics`);
     else if (clients.includes(service) || roles.tools.includes(name)) return found;
-    else if (found.length === 0 && isUnrelated(service)) unrelatedServiceNames.push(name);
+    else if (found.length === 0 && isUnrelated(service))
+      (canRun && 'env_file' in service.fields ? unknown : unrelated).push(name);
     else reportUnread(service, found.length > 0);
     return found;
   });
@@ -70,7 +72,10 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
   const serviceNames = services.map(({ name }) => name);
   const cluster = brokers.length === 0 ? null : convertCluster(brokers, services, roles);
   const declared = convertClients(clients);
-  return { cluster, topics, serviceNames, declared, unrelatedServiceNames, toolNames: roles.tools };
+  const optional = clients.filter(isOptional).map(({ name }) => name);
+  const { tools, presumedClients } = roles;
+  const undeclared = { optional, unknown, tools, unrelated };
+  return { cluster, topics, serviceNames, declared, presumedClients, undeclared };
 }
 
 /** A service that extends another or has no image is not known to be unrelated, because it may be a broker. */

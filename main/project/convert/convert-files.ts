@@ -9,7 +9,7 @@ import { InvalidFileError } from '../../serde/yaml/yaml-file.ts';
 import type { FileProblem } from '../../core/text/file-problems.ts';
 import type { ComposeFile } from './compose-merge.ts';
 import { isComposeFile, substitute } from './compose-services.ts';
-import { convertDockerComposeToProject } from './compose.ts';
+import { convertDockerComposeToProject, type DockerComposeConversion } from './compose.ts';
 import {
   convertToProjectFileTopics,
   asList,
@@ -63,12 +63,28 @@ class SourceFileError extends InvalidFileError {
 /** A note becomes a comment in the project file, which a line break would end. */
 const toOneLine = (text: string): string => text.replaceAll(/[\s\p{C}]+/gu, ' ');
 
-/** Returns one note for all these services, so that they do not bury the notes about Kafka. */
-function describeServices(names: readonly string[], one: string, many: string): readonly string[] {
-  if (names.length === 0) return [];
-  return [
-    toOneLine(names.length === 1 ? `service ${names.join()}: ${one}` : `${names.length} ${many}: ${names.join(', ')}`),
-  ];
+const declareAdvice = 'to run one, add "NAME: { compose: NAME }" to services';
+/** The reason for one service and for several. */
+const undeclaredReasons = [
+  ['optional', 'Compose starts it only on request', 'services that Compose starts only on request'],
+  [
+    'unknown',
+    'its env_file is not read, so it may use the broker',
+    'services that may use the broker through an env_file, which is not read',
+  ],
+  ['tools', 'it is a tool for Kafka', 'tools for Kafka'],
+  ['unrelated', 'it is not a broker or a client of one', 'services that are not brokers or their clients'],
+] as const;
+
+/** Returns one note for all the services with the same reason, so that they do not bury the notes about Kafka. */
+function describeUndeclared({ undeclared }: DockerComposeConversion): string[] {
+  return undeclaredReasons.flatMap(([reason, one, many]) => {
+    const names = undeclared[reason];
+    if (names.length === 0) return [];
+    const note =
+      names.length === 1 ? `service ${names.join()}: ${one}` : `${names.length} ${many}: ${names.join(', ')}`;
+    return toOneLine(reason === 'optional' || reason === 'unknown' ? `${note}; ${declareAdvice}` : note);
+  });
 }
 
 /** Lists the files for `docker compose -f`. Compose reads an included file by itself, and relative to its own folder. */
@@ -148,15 +164,11 @@ export function convertFilesToProjectFile(
         .map(({ text }) => text),
     ),
     ...(cluster === null ? [unknownBrokersNote] : []),
-    ...describeServices(compose.toolNames, 'it is a tool for Kafka', 'tools for Kafka'),
-    ...describeServices(
-      compose.unrelatedServiceNames,
-      'it is not a broker or a client of one',
-      'services that are not brokers or their clients',
-    ),
+    ...describeUndeclared(compose),
   ];
   return {
     file: grows ? growProjectFile(file) : file,
+    presumedClients: compose.presumedClients,
     composeName: findComposeName(composeFiles),
     skipped: listNotes(grows ? ['replicas', 'internal-replicas'] : []),
     mainNotes: listNotes(['internal-topic', 'internal-replicas']),

@@ -10,6 +10,8 @@ export type ProjectConversionResult = {
   readonly skipped: readonly string[];
   /** A YAML comment for the top of the `cluster` section. */
   readonly clusterComment?: string | undefined;
+  /** The declared services that may never connect. Each gets a comment, because a drill waits for all services. */
+  readonly presumedClients?: readonly string[];
 };
 
 /**
@@ -51,7 +53,7 @@ topics:
 }
 
 export function renderConvertedProject(header: ProjectHeader, conversion: ProjectConversionResult): string {
-  const { file, skipped, clusterComment } = conversion;
+  const { file, skipped, clusterComment, presumedClients = [] } = conversion;
   const document = new Document({ name: header.name, ...file }, { aliasDuplicateObjects: false });
   visit(document, {
     Seq(_, node) {
@@ -60,12 +62,16 @@ export function renderConvertedProject(header: ProjectHeader, conversion: Projec
   });
   const cluster = document.get('cluster');
   if (isMap(cluster)) cluster.commentBefore = clusterComment ?? null;
-  const services = document.get('services');
-  if (isMap(services)) for (const { value } of services.items) if (isMap(value)) value.flow = true;
+  for (const name of Object.keys(file.services ?? {})) {
+    const service = document.getIn(['services', name]);
+    if (!isMap(service)) continue;
+    service.flow = true;
+    if (presumedClients.includes(name)) service.comment = ' It depends on the broker. Remove it if it never connects.';
+  }
   const notes = skipped.length === 0 ? [] : ['', '# Not converted:', ...skipped.map((each) => `# - ${each}`)];
   const body = document
     .toString({ lineWidth: 0, flowCollectionPadding: false })
-    .replaceAll(/: \{(compose: .*)\}$/gm, ': { $1 }')
+    .replaceAll(/: \{(compose: [^}]*)\}/g, ': { $1 }')
     .trimEnd();
   return `${[...headerLines(header), body, ...notes].join('\n')}\n`;
 }
