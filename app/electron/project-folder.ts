@@ -66,12 +66,12 @@ export async function findOrConvertProjectFile(
 
 function describeConversion(folder: string, project: Project, canGrow: boolean, notes: readonly string[]): string {
   const services = project.services.map(({ name }) => name);
-  if (services.length > servicesShownMax) services.splice(servicesShownMax, Infinity, 'others');
+  if (services.length > servicesShownMax) services.splice(servicesShownMax, Infinity, 'and others');
   const skipped = notes.map((each) => `• ${each}`);
   if (skipped.length > skippedShownMax) skipped.splice(skippedShownMax, Infinity, 'The new file lists the rest.');
   const paragraphs = [
     `${folder} has ${describeProjectContents(project)}. Highwater can write a highwater.yaml with them, and start that cluster. No other file is changed.`,
-    services.length > 0 && `No container runs until you start ${formatList(services)}.`,
+    services.length > 0 && `Services: ${services.join(', ')}. No container runs until you start a service.`,
     skipped.length > 0 && ['Not converted:', ...skipped].join('\n'),
     canGrow && 'Do you want three brokers, with three replicas of every topic? A drill of your services needs them.',
   ];

@@ -48,6 +48,11 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
     services.some(({ role }) => role === 'broker') &&
     files.some((file) => 'services' in asMapping(file.document.value));
   const clients = canRun ? services.filter(({ name }) => roles.clients.includes(name)) : [];
+  const needed = listNeededNames(
+    clients.filter((each) => !isOptional(each)),
+    services,
+    roles,
+  );
   const [unrelated, unknown]: [string[], string[]] = [[], []];
   const topics = services.flatMap((service) => {
     const { name, skipAt } = service;
@@ -74,8 +79,24 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
   const declared = convertClients(clients);
   const optional = clients.filter(isOptional).map(({ name }) => name);
   const { tools, presumedClients } = roles;
-  const undeclared = { optional, unknown, tools, unrelated };
+  // A dependency, such as a database, is not left out: Compose starts it.
+  const undeclared = { optional, unknown, tools, unrelated: unrelated.filter((name) => !needed.has(name)) };
   return { cluster, topics, serviceNames, declared, presumedClients, undeclared };
+}
+
+/** Lists the services that start together with the declared ones. */
+function listNeededNames(
+  declared: readonly ComposeService[],
+  services: readonly ComposeService[],
+  { replaced }: ComposeRoles,
+): Set<string> {
+  const needed = new Set(declared.map(({ name }) => name));
+  // The loop also visits the names that it adds.
+  for (const name of needed) {
+    const { dependencies = [] } = services.find((each) => each.name === name) ?? {};
+    for (const dependency of dependencies) if (!replaced.has(dependency)) needed.add(dependency);
+  }
+  return needed;
 }
 
 /** A service that extends another or has no image is not known to be unrelated, because it may be a broker. */

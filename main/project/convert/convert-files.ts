@@ -63,7 +63,7 @@ class SourceFileError extends InvalidFileError {
 /** A note becomes a comment in the project file, which a line break would end. */
 const toOneLine = (text: string): string => text.replaceAll(/[\s\p{C}]+/gu, ' ');
 
-const declareAdvice = 'to run one, add "NAME: { compose: NAME }" to services';
+const declareAdvice = 'to run such a service, add "NAME: { compose: NAME }" to services';
 /** The reason for one service and for several. */
 const undeclaredReasons = [
   ['optional', 'Compose starts it only on request', 'services that Compose starts only on request'],
