@@ -232,8 +232,8 @@ module.exports = {
           '^main/cluster/supervisor/(cluster-directory|locked-directory|checkpoint-store)\\.ts$',
           '^main/host/apache-kafka/',
           '^main/host/(embed|local-cluster/(engine|temporary-cluster))\\.ts$',
-          // read-project.ts is exempt because it only uses node:path to resolve the paths in a project file.
-          '^main/project/read-project\\.ts$',
+          // These files are exempt because they only use node:path to resolve the paths in a project file.
+          '^main/project/(read-project|convert/compose-paths)\\.ts$',
           // These files work with the user's real project folder, which no simulation opens.
           '^main/host/workspaces/open-project\\.ts$',
           '^main/project/(find-project-file|project-disk)\\.ts$',

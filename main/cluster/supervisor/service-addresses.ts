@@ -27,7 +27,7 @@ type AddressOptions = {
 
 type Address = Pick<ServiceAddress, 'listenerName'> & AddressedInstance & { readonly ports: Record<number, number> };
 
-/** Owns the ports for the containers that cannot be told apart. The id of a real instance contains a space. */
+/** Owns the ports for the containers that cannot be identified. The id of a real instance contains a space. */
 export const sharedInstanceId = 'containers';
 
 /** A hung broker opens its ports when it continues. Until then, its clients wait as they do on its usual port. */

@@ -2,7 +2,6 @@
 // serve the schema registry and the old addresses that are built into an image. Every port admits only this machine and
 // the project's bridges, and none is open before `open` is called.
 
-import type { Socket } from 'node:net';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { requiresLogin } from '../../cluster/security/secured-access.ts';
 import { instanceIdOf } from '../../cluster/services/declared-services.ts';
@@ -12,7 +11,7 @@ import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { assertDefined } from '../../core/assert.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
-import { checkAdmission } from '../../runtime/node/connection-gate.ts';
+import { containerBindAddress } from '../../runtime/node/connection-gate.ts';
 import { Relay } from '../../runtime/node/relay.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 
@@ -36,9 +35,6 @@ type AccessOptions = {
   readonly runtime: Pick<Runtime, 'network' | 'clock'>;
   readonly supervisor: Pick<Supervisor, 'topology' | 'serviceAddresses' | 'view'>;
 };
-
-/** On other systems the engine runs in a virtual machine, whose connections arrive on the loopback address. */
-const bindAddress = process.platform === 'linux' ? '0.0.0.0' : '127.0.0.1';
 
 export class ContainerAccess {
   readonly #supervisor: AccessOptions['supervisor'];
@@ -64,7 +60,7 @@ export class ContainerAccess {
           'Apache Kafka cannot give a container an address of its own. Use Highwater’s brokers for Compose services.',
         );
       this.#network = network;
-      await serviceAddresses.routeContainers({ ...network, bindAddress });
+      await serviceAddresses.routeContainers({ ...network, bindAddress: containerBindAddress });
       if (this.#registryPort !== null || this.#findRegistry() === null) return;
       this.#registryPort = await this.#forwardFreePort({ to: 'registry' });
     });
@@ -121,7 +117,7 @@ export class ContainerAccess {
 
   async #forwardFreePort(target: Pick<OldAddress, 'to' | 'identify'>): Promise<number> {
     const port = assertDefined((await this.#freePorts.allocate(1))[0], 'an allocated port');
-    const problem = await this.#forward({ host: bindAddress, port, ...target });
+    const problem = await this.#forward({ host: containerBindAddress, port, ...target });
     if (problem !== null) throw new ClusterError('SERVICE_NOT_STARTED', problem);
     return port;
   }
@@ -135,13 +131,13 @@ export class ContainerAccess {
       return null;
     }
     let connectionCount = 0;
-    const choosePorts = async (socket: Socket): Promise<readonly number[]> => {
-      const ports = await this.#listTargetPorts(entry.address, socket);
+    const choosePorts = async (peerAddress: string): Promise<readonly number[]> => {
+      const ports = await this.#listTargetPorts(entry.address, peerAddress);
       // A broker that is cut off still accepts connections, so a client's next attempt must reach another one.
       const first = connectionCount++ % Math.max(1, ports.length);
       return [...ports.slice(first), ...ports.slice(0, first)];
     };
-    const entry = { address, relay: new Relay({ host, port, choosePorts }) };
+    const entry = { address, relay: new Relay({ host, port, choosePorts, listRules: () => this.#listRules() }) };
     try {
       await entry.relay.open();
     } catch (error) {
@@ -151,17 +147,19 @@ export class ContainerAccess {
     return null;
   }
 
-  async #listTargetPorts({ to, identify }: OldAddress, socket: Socket): Promise<readonly number[]> {
-    const { topology, serviceAddresses } = this.#supervisor;
+  #listRules() {
     const project = { gateways: this.#network?.gateways ?? [] };
     // The target sees only this process, so the relay must refuse the other accounts in its place.
-    if ((await checkAdmission(requiresLogin(topology.secured) ? [project, 'owner'] : [project], socket)) !== null)
-      return [];
+    return requiresLogin(this.#supervisor.topology.secured) ? ([project, 'owner'] as const) : [project];
+  }
+
+  async #listTargetPorts({ to, identify }: OldAddress, peerAddress: string): Promise<readonly number[]> {
+    const { serviceAddresses } = this.#supervisor;
     if (to === 'registry') {
       const registry = this.#findRegistry();
       return registry === null ? [] : [Number(registry.port)];
     }
-    const found = await identify?.(socket.remoteAddress ?? '');
+    const found = await identify?.(peerAddress);
     return serviceAddresses.listBootstrapPorts(found ? instanceIdOf(found.name, found.instance) : sharedInstanceId);
   }
 }

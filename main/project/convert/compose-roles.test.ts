@@ -39,7 +39,7 @@ services:
 `;
 const roles = findComposeRoles(parse(text));
 
-test('tells the replaced services, the clients, the tools and the unread scripts apart', () => {
+test('classifies the replaced services, the clients, the tools and the unread scripts', () => {
   expect(roles).toMatchObject({
     replaced: new Map([
       ['zookeeper', 'zookeeper'],

@@ -1,18 +1,16 @@
 // Converts compose files and `KafkaTopic` resources into one project file.
 
-import { dirname, relative, resolve, sep } from 'node:path';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { brokersMax } from '../../cluster/supervisor/topology.ts';
 import { maxProjectFileLength } from '../../contract/project-source.ts';
 import { parseYamlDocuments } from '../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError } from '../../serde/yaml/yaml-file.ts';
 import type { FileProblem } from '../../core/text/file-problems.ts';
-import type { ComposeFile } from './compose-merge.ts';
+import { listComposePaths, type ComposeSource } from './compose-paths.ts';
 import { isComposeFile, substitute } from './compose-services.ts';
 import { convertDockerComposeToProject, type DockerComposeConversion } from './compose.ts';
 import {
   convertToProjectFileTopics,
-  asList,
   asMapping,
   parseNonNegativeInteger,
   scalarToText,
@@ -46,7 +44,6 @@ type Note = {
   readonly text: string;
   readonly subject?: NoteSubject | undefined;
 };
-type ComposeSource = ComposeFile & { readonly where: string };
 
 const defaultBrokers = 3;
 const unknownBrokersNote =
@@ -85,17 +82,6 @@ function describeUndeclared({ undeclared }: DockerComposeConversion): string[] {
       names.length === 1 ? `service ${names.join()}: ${one}` : `${names.length} ${many}: ${names.join(', ')}`;
     return toOneLine(reason === 'optional' || reason === 'unknown' ? `${note}; ${declareAdvice}` : note);
   });
-}
-
-/** Lists the files for `docker compose -f`. Compose reads an included file by itself, and relative to its own folder. */
-function listComposePaths(sources: readonly ComposeSource[], directory: string): string[] {
-  const included = sources.flatMap(({ where, document }) =>
-    asList(asMapping(document.value)['include'])
-      .flatMap((entry) => asMapping(entry)['path'] ?? entry)
-      .map((path) => resolve(dirname(where), scalarToText(path) ?? '')),
-  );
-  const paths = new Set(sources.map(({ where }) => resolve(where))).difference(new Set(included));
-  return [...paths].map((path) => relative(directory, path).replaceAll(sep, '/'));
 }
 
 function findComposeName(sources: readonly ComposeSource[]): string | null {

@@ -20,6 +20,9 @@ import { systemErrorCode } from './disk-errors.ts';
 /** `reason` is null if the client is already gone, as after a health check, which is not worth an event. */
 export type Refusal = { readonly reason: string | null };
 
+/** Outside Linux, a container engine runs in a virtual machine, whose connections arrive on the loopback address. */
+export const containerBindAddress = process.platform === 'linux' ? '0.0.0.0' : '127.0.0.1';
+
 /** Further connections are refused while this many wait for a table. */
 const waitingMax = 4096;
 /** A table is not read atomically, so one reading can miss a row. */

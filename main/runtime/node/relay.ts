@@ -2,14 +2,18 @@
 
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
+import type { AdmissionRule } from '../admission.ts';
+import { checkAdmission, type ProjectRule } from './connection-gate.ts';
 import { systemErrorCode } from './disk-errors.ts';
 import { requireNoPortConflict } from './shared-ports.ts';
 
 export type RelayOptions = {
   readonly host: string;
   readonly port: number;
-  /** Resolves with the ports to try, in order. An empty list or a rejection closes the connection unread. */
-  readonly choosePorts: (socket: Socket) => Promise<readonly number[]>;
+  /** Returns the rules that must all admit a connection before any of its bytes are read. */
+  readonly listRules: () => readonly (AdmissionRule | ProjectRule)[];
+  /** Resolves with the ports to try, in order. An empty list or a rejection closes the connection. */
+  readonly choosePorts: (peerAddress: string) => Promise<readonly number[]>;
 };
 
 const connectionsMax = 1024;
@@ -68,7 +72,9 @@ export class Relay {
 
   async #relay(client: Socket): Promise<void> {
     this.#track(client);
-    for (const port of await this.#options.choosePorts(client)) {
+    const { listRules, choosePorts } = this.#options;
+    if ((await checkAdmission(listRules(), client)) !== null) return void client.destroy();
+    for (const port of await choosePorts(client.remoteAddress ?? '')) {
       if (client.destroyed) return;
       const server = this.#track(connect({ host: '127.0.0.1', port, noDelay: true, allowHalfOpen: true }));
       const isConnected = await once(server, 'connect').then(
