@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { request } from 'node:http';
 import { startHttpServer, type HttpServer } from './http-server.ts';
 
@@ -64,4 +64,12 @@ test.each(['localhost', '127.0.0.1:8081', '[::1]:8081', 'host.docker.internal:80
 
 test('rejects an oversized body', async () => {
   expect(await sendRequest({}, ' '.repeat(5_000_000))).toMatchObject({ status: 413 });
+});
+
+// Only Linux has more than one loopback address.
+test.runIf(process.platform === 'linux')('only a server for containers listens on further addresses', async () => {
+  const open = await startHttpServer({ host: '127.0.0.1', port: 0, admitsContainers: true }, () => Promise.resolve([]));
+  onTestFinished(() => open.close());
+  expect((await fetch(`http://127.0.0.2:${open.port}/subjects`)).status).toBe(200);
+  await expect(fetch(`http://127.0.0.2:${server.port}/subjects`)).rejects.toThrow('fetch failed');
 });
