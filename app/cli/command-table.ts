@@ -37,10 +37,13 @@ const upOptions = {
     'a project file (highwater.yaml) with settings, topics, schemas, seeds, services, users and ACLs',
   ),
   yes: flagOption(
-    "lets the project file reach outside its cluster, shorten the retention of records, or take over another project's cluster",
+    "lets the project file reach outside its cluster, shorten the retention of records, take over another project's cluster, or replace your containers",
   ),
   services: flagOption("runs the commands of the project file's services, without a question"),
   'no-services': flagOption('starts none of them (the default, except for up)'),
+  'allow-external': flagOption(
+    "lets a temporary cluster's containers use the external volumes and networks of a Compose file",
+  ),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   controllers: controllersOption,
   racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),

@@ -30,8 +30,9 @@ export async function confirmServicesOfUp(
 ): Promise<boolean> {
   // Both options are meant for scripts, so only --yes on a cluster that is kept is remembered.
   if (values.services || (values.yes && values.ephemeral)) return true;
-  const temporary = new ClusterDirectory(join(resolveWorkspacesDir(), '.temporary'), nodeRuntime().disk);
-  const consent = new ServiceConsent(values.ephemeral ? temporary : directory);
+  const { disk } = nodeRuntime();
+  const temporary = new ClusterDirectory(join(resolveWorkspacesDir(), '.temporary'), disk);
+  const consent = new ServiceConsent(values.ephemeral ? temporary : directory, disk);
   const question = consent.ask(services);
   if (question === null) return true;
   const answer = values.yes ?? (await askAboutServices(io, question, values));

@@ -234,6 +234,7 @@ module.exports = {
           '^main/host/(embed|local-cluster/(engine|temporary-cluster))\\.ts$',
           // These files are exempt because they only use node:path to resolve the paths in a project file.
           '^main/project/(read-project|convert/compose-paths)\\.ts$',
+          '^main/host/services/compose/compose-files\\.ts$',
           // These files work with the user's real project folder, which no simulation opens.
           '^main/host/workspaces/open-project\\.ts$',
           '^main/project/(find-project-file|project-disk)\\.ts$',

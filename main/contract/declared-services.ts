@@ -50,6 +50,13 @@ export type DeclaredService = {
   readonly lastExit: DeclaredServiceExit | null;
   /** The time at which an instance that has exited is started again, or null if none waits. */
   readonly restartWallMs: number | null;
+  /** Set if the service runs in containers. Its `processIds` are then those of the `docker` commands that attend them. */
+  readonly container?: {
+    /** The present step of its start, such as "Pulling an image", or null. */
+    readonly progress: string | null;
+    /** Whether the Compose files do not give it the broker's address, so that Highwater could not replace that. */
+    readonly lacksAddress: boolean;
+  };
 };
 
 export type ServiceOutputLine = {
@@ -74,6 +81,10 @@ export const isServiceActive = ({ state }: Pick<DeclaredService, 'state'>): bool
 /** Whether a service has ended by itself, and is not started again. */
 export const hasGivenUp = ({ state }: Pick<DeclaredService, 'state'>): boolean =>
   state === 'failed' || state === 'crash-loop' || state === 'finished';
+
+export const missingAddressNote =
+  'The Compose files do not give it the broker’s address, so Highwater may be unable to tell its connections apart. ' +
+  'If it does not connect, set the variable that it reads in the project file, as in: env: { KAFKA_BOOTSTRAP_SERVERS: "{bootstrap}" }';
 
 /** Every question about the commands of services ends with this sentence. */
 export const serviceConsentNote =

@@ -80,6 +80,8 @@ export type DrilledService = {
   readonly hasGivenUp?: true;
   /** Set if an absent service is declared, and has only just been started. */
   readonly isStarting?: true;
+  /** Set if an absent service runs in a container that could not be given an address of its own. */
+  readonly lacksAddress?: true;
   /** Set if its process is unknown, as in a container. Unrelated programs can share a `defaultId`. */
   readonly knownOnlyBy?: 'ownId' | 'defaultId';
   readonly hadTraffic: boolean;

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
 import type { DeclaredService } from '../contract/declared-services.ts';
+import { buildDrill } from './common/drills.test-kit.ts';
+import { findDoubt } from './common/reasons.ts';
+import { judgeService } from './common/service-verdict.ts';
 import { describeService, selectServices, withAbsent } from './describe-services.ts';
 import { WatchedService } from './watched-service.ts';
 
@@ -20,4 +23,20 @@ test('a drill lists every declared service except the traffic, and waits only fo
     expect.not.objectContaining({ isStarting: true }),
     { name: 'crashed', presence: 'absent', isStopped: true },
   ]);
+});
+
+test('a container without its own address is undecided if it may be a client without a process', () => {
+  const declared = [{ name: 'legacy', startedWallMs: 0, container: { progress: null, lacksAddress: true } }];
+  const judge = (others: readonly WatchedService[]) => {
+    const services = withAbsent(
+      others.map((each) => describeService(each, {})),
+      [],
+      declared as DeclaredService[],
+      100_000,
+    );
+    const drill = { ...buildDrill([]), services };
+    return services.slice(-1).map((each) => [judgeService(drill, each), findDoubt(drill, each)?.step]);
+  };
+  expect(judge([])).toEqual([['notTested', undefined]]);
+  expect(judge([new WatchedService(0, 'rdkafka', 0)])).toEqual([['undecided', expect.stringContaining('{bootstrap}')]]);
 });

@@ -85,12 +85,13 @@ export function withAbsent(
   );
   const missing = [...expected].filter((name) => services.every((each) => each.name !== name));
   const absent = missing.map((name, index): DrilledService => {
-    const startedWallMs = declared.find((each) => each.name === name)?.startedWallMs;
+    const { startedWallMs, container } = declared.find((each) => each.name === name) ?? {};
     const isStarting = wallMs < (startedWallMs ?? -Infinity) + declaredStartMsMax;
     return {
       ...describeAbsent(name, -1 - index),
       ...(startedWallMs === null && { isStopped: true }),
       ...(isStarting && { isStarting }),
+      ...(startedWallMs !== null && container?.lacksAddress === true && { lacksAddress: true }),
       ...(declared.some((each) => each.name === name && hasGivenUp(each)) && { hasGivenUp: true }),
     };
   });

@@ -24,7 +24,8 @@ const clusterStartEndpoints: ReadonlySet<Endpoint> = new Set([
   'checkpoints.restore',
   'cluster.clean',
   'broker.grow',
-  // These wait for a service to stop.
+  // These wait for a service to stop, or for its image.
+  'serviceDrill.start',
   'services.start',
   'services.stop',
   'services.restart',

@@ -26,7 +26,7 @@ export async function startDeclaredServices(
   services: object,
   programs: Readonly<Record<string, SimulatedProgram>>,
 ): Promise<ServiceManager> {
-  const { clock } = cluster.createClientRuntime();
+  const { clock, disk } = cluster.createClientRuntime();
   const { declaredServices } = cluster.supervisor;
   function start({ command: [name = ''], env }: ProgramCommand): RunningProgram {
     const runtime = cluster.createClientRuntime();
@@ -50,12 +50,12 @@ export async function startDeclaredServices(
       shutDown: () => (onTerm ? void onTerm().then(() => exit(0)) : exit(null)),
     };
   }
-  const consent = new ServiceConsent(cluster.directory);
+  const consent = new ServiceConsent(cluster.directory, disk);
   const manager = new ServiceManager({
     site: {
       clock,
       programs: { canFreeze: true, start },
-      prepare: ({ command = [] }) => Promise.resolve([command].flat()),
+      prepare: ({ command }) => Promise.resolve([command].flat()),
       valuesOf: (name, instance) => ({ bootstrap: declaredServices.addressOf(name, instance).bootstrap }),
       markStarted: (name, instance, pid) => declaredServices.markStarted(name, instance, pid),
       markExited: (name, instance) => declaredServices.markExited(name, instance),

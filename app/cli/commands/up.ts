@@ -44,14 +44,18 @@ import { formatExternalListenerLines } from '../output/external.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 import { guardThrottles } from '../throttle-guard.ts';
 import { listPortNotes } from '../port-notes.ts';
-import { growProjectArgument } from '../run/cluster-process.ts';
+import { growProjectArgument, temporaryArgument } from '../run/cluster-process.ts';
 import type { Project } from '../../../main/project/project.ts';
 
 export function run(args: string[]): Promise<number> {
   const grows = args[0] === growProjectArgument;
   return withJsonErrorReporting(args, async () => {
-    const parsed = parseArguments(args.slice(grows ? 1 : 0), commands.up);
-    return runCluster(parsed, grows ? (await import('../../../main/project/grow-project.ts')).growProject : undefined);
+    const parsed = parseArguments(
+      args.slice(grows ? 1 : 0).filter((each) => each !== temporaryArgument),
+      commands.up,
+    );
+    const adaptProject = grows ? (await import('../../../main/project/grow-project.ts')).growProject : undefined;
+    return runCluster(parsed, { adaptProject, isTemporary: args.includes(temporaryArgument) });
   });
 }
 
@@ -79,13 +83,16 @@ export function createShutdownSignal(parsed: ArgumentsOf<'up'>): ReturnType<type
   return end;
 }
 
-async function runCluster(parsed: ArgumentsOf<'up'>, adaptProject: PrepareOptions['adaptProject']): Promise<number> {
+async function runCluster(
+  parsed: ArgumentsOf<'up'>,
+  options: Pick<PrepareOptions, 'adaptProject' | 'isTemporary'>,
+): Promise<number> {
   const asJson = parsed.values.json === true;
   const end = createShutdownSignal(parsed);
   const { engine, workspaces } = await prepareClusters(prepareApp, parsed, {
     defaults: { onServiceLine: createServicePrinter() },
     confirmCuts: confirmCutsOnTerminal(createStdioConsole()),
-    adaptProject,
+    ...options,
   });
   let ui: UiServer | null = null;
   try {
@@ -101,12 +108,14 @@ async function runCluster(parsed: ArgumentsOf<'up'>, adaptProject: PrepareOption
       }
       const uiUrl = ui?.url ?? null;
       printStartupWarnings(engine, parsed);
-      if (startsServices) await engine.declaredServices.startWithConsent();
-      console.log(
-        asJson
-          ? formatClusterReadyJson(engine, readyMs, uiUrl)
-          : formatClusterReadyText(engine, readyMs, uiUrl, isEphemeral(parsed)),
-      );
+      // Pulling an image can take minutes, and must not delay Ctrl-C.
+      const started = startsServices ? startServices(engine, parsed) : Promise.resolve();
+      if (await Promise.race([started.then(() => true), end.whenRequested.then(() => false)]))
+        console.log(
+          asJson
+            ? formatClusterReadyJson(engine, readyMs, uiUrl)
+            : formatClusterReadyText(engine, readyMs, uiUrl, isEphemeral(parsed)),
+        );
       await end.whenRequested;
     }
     if (!asJson) console.log('Shutting down…');
@@ -124,6 +133,13 @@ async function confirmServices({ declaredServices, directory }: Engine, parsed: 
   return confirmServicesOfUp(createStdioConsole(), declaredServices.ofLaunch, directory, parsed);
 }
 
+async function startServices({ declaredServices }: Engine, { values }: ArgumentsOf<'up'>): Promise<void> {
+  const { askAboutServices } = await import('../confirm-services.ts');
+  await declaredServices.startWithConsent(
+    async (question) => values.yes ?? (await askAboutServices(createStdioConsole(), question, values)) === true,
+  );
+}
+
 type PrepareOptions = {
   /** The option that error messages suggest for choosing another broker port. */
   readonly portOption?: string;
@@ -131,20 +147,23 @@ type PrepareOptions = {
   readonly defaults?: Pick<EngineOptions, 'prefersQuickRejoin' | 'onServiceLine'>;
   readonly confirmCuts?: (cuts: string) => Promise<boolean>;
   readonly adaptProject?: ((project: Project) => Project) | undefined;
+  /** Whether the cluster runs only for one command or drill. */
+  readonly isTemporary?: boolean;
 };
 
 /** Prepares the cluster that the command line describes, and creates the manager of all the app's clusters. */
 export async function prepareClusters<App extends OpenedApp>(
   open: (options: AppOptions) => Promise<App>,
   parsed: ArgumentsOf<'up'>,
-  { portOption = '--port', defaults, confirmCuts, adaptProject }: PrepareOptions,
+  { portOption = '--port', defaults, confirmCuts, adaptProject, isTemporary = false }: PrepareOptions,
 ): Promise<App> {
   rejectCombinedOptions(parsed, 'services', 'no-services');
   if (parsed.values.services === true && parsed.values.file === undefined)
     throw new UsageError('--services needs --file, with the project file that declares them');
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
   const given = await parseEngineOptions(parsed, resolveDataDir(parsed), confirm, confirmCuts, adaptProject);
-  const engine = { ...given, ...defaults, brokerScript };
+  const containers = { isTemporary, allowsExternal: parsed.values['allow-external'] === true };
+  const engine = { ...given, ...defaults, containers, brokerScript };
   const isRootEphemeral = engine.ephemeral === true;
   // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created
   // until the first one is added, so that a killed process does not leave an empty directory behind.

@@ -23,12 +23,18 @@ export type ClusterProcess = {
 /** This first argument of `up` gives the project three brokers. Only a drill passes it, so it is no public option. */
 export const growProjectArgument = '--grow-project-for-drill';
 
+/** This argument of `up` gives containers a Compose project of their own, even if the cluster's data is kept. */
+export const temporaryArgument = '--temporary-containers';
+
 export function startClusterProcess(upArguments: readonly string[]): ClusterProcess {
-  const child = spawnCommand([process.execPath, cliScript, 'up', ...upArguments, '--json', '--with-stdin'], {
-    env: { ...process.env, HIGHWATER_DATA: undefined, ELECTRON_RUN_AS_NODE: '1' },
-    // Ctrl-C must not stop the cluster while the command is still shutting down.
-    detached: true,
-  });
+  const child = spawnCommand(
+    [process.execPath, cliScript, 'up', ...upArguments, temporaryArgument, '--json', '--with-stdin'],
+    {
+      env: { ...process.env, HIGHWATER_DATA: undefined, ELECTRON_RUN_AS_NODE: '1' },
+      // Ctrl-C must not stop the cluster while the command is still shutting down.
+      detached: true,
+    },
+  );
   child.stdin.on('error', () => undefined);
   child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk));
   const closed = new Promise<number>((resolve, reject) => {

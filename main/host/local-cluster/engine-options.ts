@@ -10,6 +10,12 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory' |
   readonly onEngineProgress?: ((text: string) => void) | undefined;
   /** Receives every line of the declared services, with the number of instances of its service. */
   readonly onServiceLine?: (line: ServiceOutputLine, instances: number) => void;
+  readonly containers?: {
+    /** Gives the containers a Compose project of their own even if the cluster's data is kept. */
+    readonly isTemporary?: boolean;
+    /** Lets such a project use external volumes, networks and containers. */
+    readonly allowsExternal?: boolean;
+  };
   /** Runs the nodes at a lower CPU priority, so that an experiment does not starve the user's cluster. */
   readonly isBackground?: boolean;
   /** Topics to create before `Engine.start` resolves. */
@@ -23,12 +29,13 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory' |
 
 /** Returns the options that every later start repeats, because the cluster's directory cannot hold them. */
 export function selectLastingOptions(options: EngineOptions): EngineOptions {
-  const { dataDir, brokerScript, onBrokerEnd, onServiceLine, startTimeoutMs } = options;
+  const { dataDir, brokerScript, onBrokerEnd, onServiceLine, containers, startTimeoutMs } = options;
   return {
     dataDir,
     brokerScript,
     ...(onBrokerEnd && { onBrokerEnd }),
     ...(onServiceLine && { onServiceLine }),
+    ...(containers && { containers }),
     ...(startTimeoutMs !== undefined && { startTimeoutMs }),
   };
 }

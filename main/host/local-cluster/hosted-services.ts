@@ -10,6 +10,7 @@ import type { ServiceProbePlan } from '../../contract/endpoints/probes.ts';
 import type { ServiceEndpointOutputs, ServiceStartOutcome } from '../../contract/endpoints/services.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { PushDispatcher } from '../../contract/pushes.ts';
+import type { RiskQuestion } from '../../contract/workspace-views.ts';
 import { assert } from '../../core/assert.ts';
 import type { LinkedProject } from '../../project/linked-project.ts';
 import type { Project, ProjectService } from '../../project/project.ts';
@@ -25,7 +26,7 @@ type HostedServicesOptions = {
   readonly supervisor: Supervisor;
   readonly directory: ClusterDirectory;
   readonly pushes: PushDispatcher;
-  readonly launch: Pick<EngineOptions, 'brokerScript' | 'project' | 'onServiceLine'>;
+  readonly launch: Pick<EngineOptions, 'brokerScript' | 'project' | 'onServiceLine' | 'ephemeral' | 'containers'>;
   readonly handlers: () => EndpointHandlers;
   readonly readLinked: () => Promise<LinkedProject>;
 };
@@ -67,13 +68,20 @@ export class HostedServices {
     return this.#options.launch.project?.project.services ?? [];
   }
 
-  /** Starts `ofLaunch`, except for the traffic. The caller must have the user's consent, which is not remembered. */
-  async startWithConsent(): Promise<void> {
+  /**
+   * Starts `ofLaunch`, except for the traffic. The caller must have the user's consent, which is not remembered. That
+   * does not cover the user's own containers: a service that would replace one fails, unless `confirm` allows it.
+   */
+  async startWithConsent(confirm?: (question: RiskQuestion) => Promise<boolean>): Promise<void> {
     const services = this.ofLaunch;
     if (services.length === 0) return;
     const { manager, consent } = await this.#load();
     consent.acceptOnce(services);
-    await manager.start('start', services, {});
+    let { question } = await manager.start('start', services, {});
+    if (question !== null && (await confirm?.(question)) === true)
+      ({ question } = await manager.start('start', services, { token: question.token }));
+    if (question !== null)
+      await manager.startAccepted(services.flatMap(({ name, isTraffic }) => (isTraffic ? [] : name)));
   }
 
   async compare({ services }: Project): Promise<ServiceChanges> {
@@ -189,8 +197,15 @@ export class HostedServices {
       import('../services/service-consent.ts'),
       import('../services/service-manager.ts'),
     ]);
-    const site = createLocalSite({ runtime, supervisor, dataDir: directory.path, brokerScript: launch.brokerScript });
-    const consent = new ServiceConsent(directory);
+    const site = createLocalSite({
+      runtime,
+      supervisor,
+      directory,
+      brokerScript: launch.brokerScript,
+      isTemporary: launch.ephemeral === true || launch.containers?.isTemporary === true || directory.isEphemeral,
+      allowsExternal: launch.containers?.allowsExternal === true,
+    });
+    const consent = new ServiceConsent(directory, runtime.disk);
     const declare = (services: readonly ProjectService[]) => supervisor.declaredServices.declare(services);
     const manager = new ServiceManager({ site, consent, pushes, declare, onLine: launch.onServiceLine });
     this.#manager = manager;

@@ -20,6 +20,8 @@ export type ExitFacts = {
   readonly restarts: boolean;
   /** The first word of the command, or null if a shell runs it. */
   readonly program: string | null;
+  /** The problem of a container's exit is a complete sentence, and its ports are its own. */
+  readonly isContainer?: boolean;
 };
 
 /** `sentence` never quotes the output, because it reaches places that the output must not. */
@@ -29,8 +31,9 @@ export type ExitOutcome = { readonly sentence: string } & (
 );
 
 export function judgeExit(facts: ExitFacts): ExitOutcome {
-  const { exit, uptimeMs, lastLines, program } = facts;
-  if (exit.problem !== null) return { kind: 'failed', sentence: describeFailedStart(exit.problem, program) };
+  const { exit, uptimeMs, lastLines, program, isContainer = false } = facts;
+  if (exit.problem !== null)
+    return { kind: 'failed', sentence: isContainer ? exit.problem : describeFailedStart(exit.problem, program) };
   if (exit.code === 0) return { kind: 'finished', sentence: 'Finished with exit code 0.' };
   const exited = exit.signal === null ? `Exited with code ${exit.code}.` : `Ended by ${exit.signal}.`;
   const isQuick = uptimeMs < recoveryMs;
@@ -39,7 +42,7 @@ export function judgeExit(facts: ExitFacts): ExitOutcome {
   const shellProblem = isQuick ? findShellProblem(exit.code, recent) : null;
   if (shellProblem !== null) return { kind: 'failed', sentence: `${exited} ${shellProblem}` };
   // The port may belong to a process that is just ending, so the first exit is followed by a restart.
-  const portProblem = exitsInRow > 1 || !facts.restarts ? findPortProblem(recent) : null;
+  const portProblem = !isContainer && (exitsInRow > 1 || !facts.restarts) ? findPortProblem(recent) : null;
   if (portProblem !== null) return { kind: 'failed', sentence: `${exited} ${portProblem}` };
   if (!facts.restarts) return { kind: 'failed', sentence: `${exited} It is not started again, as the file asks.` };
   if (exitsInRow >= exitsInRowMax) {

@@ -1,6 +1,7 @@
-// Runs services as processes of this machine, with the addresses of a local cluster.
+// Runs services as processes or containers of this machine, with the addresses of a local cluster.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { externalBootstrapServers } from '../../cluster/supervisor/topology.ts';
@@ -10,18 +11,24 @@ import {
   listInheritedVariables,
   locateCliScript,
 } from '../../runtime/node/cluster-environment.ts';
+import { createNodeDocker } from '../../runtime/node/node-docker.ts';
 import { nodeProgramLauncher } from '../../runtime/node/node-programs.ts';
 import { replaceShell } from '../../runtime/node/replace-shell.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
+import { ContainerSite } from './compose/container-site.ts';
+import { ContainerAccess } from './container-access.ts';
 import { lineLengthMax } from './service-output.ts';
 import type { ServiceSite } from './service-runner.ts';
 
 export type LocalSiteOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
-  readonly dataDir: string;
+  readonly directory: ClusterDirectory;
   readonly brokerScript: string;
+  /** Whether containers get a Compose project of their own, which is removed with the cluster. */
+  readonly isTemporary: boolean;
+  readonly allowsExternal: boolean;
 };
 
 /** The placeholders that have a value only on some clusters, each with its requirement. */
@@ -32,14 +39,24 @@ const optionalPlaceholders = new Map([
 ]);
 
 export function createLocalSite(options: LocalSiteOptions): ServiceSite & { close(): Promise<void> } {
-  const { runtime, supervisor, dataDir, brokerScript } = options;
+  const { runtime, supervisor, brokerScript } = options;
+  const dataDir = options.directory.path;
+  const containers = new ContainerSite({
+    ...options,
+    docker: createNodeDocker(lineLengthMax),
+    access: new ContainerAccess({ runtime, supervisor }),
+    addressOf: (name, instance) => supervisor.declaredServices.addressOf(name, instance),
+  });
   const allocator = new FreePortAllocator(runtime);
   /** The value of `{port}` for each instance. A service keeps its ports while the cluster runs. */
   const ports = new Map<string, number[]>();
   let lastAllocation: Promise<unknown> = Promise.resolve();
-  const valuesOf: ServiceSite['valuesOf'] = (name, instance) => {
-    const { bootstrap, secured } = supervisor.declaredServices.addressOf(name, instance);
-    const registry = supervisor.view.facts.schemaRegistryUrl;
+  const valuesOf: ServiceSite['valuesOf'] = (name, instance, isOutside = false) => {
+    const { facts } = supervisor.view;
+    const { bootstrap, secured } = isOutside
+      ? { bootstrap: facts.bootstrap, secured: facts.secured?.bootstrap }
+      : supervisor.declaredServices.addressOf(name, instance);
+    const registry = facts.schemaRegistryUrl;
     const external = externalBootstrapServers(supervisor.topology);
     const port = String(ports.get(name)?.[instance - 1] ?? 0);
     const optional = { ...(registry && { registry }), ...(secured && { secured }), ...(external && { external }) };
@@ -55,9 +72,9 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
   return {
     clock: runtime.clock,
     programs: nodeProgramLauncher({ completeEnvironment, lineLengthMax }),
+    containers,
     valuesOf,
     async prepare({ name, command, directory, env, instances }) {
-      if (command === undefined) throw new ClusterError('SERVICE_NOT_STARTED', `${name} has no command.`);
       if (!runtime.disk.isDirectory(directory))
         throw new ClusterError('SERVICE_NOT_STARTED', `The folder ${directory} does not exist.`);
       for (const placeholder of listPlaceholders([command, Object.values(env)].flat())) {
@@ -75,6 +92,6 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
     },
     markStarted: (name, instance, pid) => supervisor.declaredServices.markStarted(name, instance, pid),
     markExited: (name, instance) => supervisor.declaredServices.markExited(name, instance),
-    close: () => allocator.close(),
+    close: () => containers.close().finally(() => allocator.close()),
   };
 }

@@ -7,7 +7,8 @@ import type { ClusterDirectory } from '../../cluster/supervisor/cluster-director
 import type { RiskQuestion } from '../../contract/workspace-views.ts';
 import type { ProjectService, ServiceCheck } from '../../project/project.ts';
 import { digest } from '../../project/risk-review.ts';
-import { DiskError } from '../../runtime/runtime.ts';
+import { DiskError, type Disk } from '../../runtime/runtime.ts';
+import { digestComposeFiles } from './compose/compose-files.ts';
 
 const fileName = 'accepted-services.json';
 const recordSchema = v.object({ accepted: v.array(v.string()) });
@@ -16,35 +17,49 @@ const keysMax = 1000;
 
 const listChecks = ({ check }: ProjectService): ServiceCheck[] => (typeof check === 'object' ? [check] : []);
 
-function keyOf(service: ProjectService): string {
-  const { name, command, compose, directory, env } = service;
-  return digest([name, command ?? compose, directory, env, ...listChecks(service).map((each) => each.command)]);
-}
-
 export class ServiceConsent {
   readonly #directory: ClusterDirectory;
+  readonly #disk: Disk;
   /** The acceptances that end with this cluster's run. */
   readonly #unsaved = new Set<string>();
 
-  constructor(directory: ClusterDirectory) {
+  constructor(directory: ClusterDirectory, disk: Disk) {
     this.#directory = directory;
+    this.#disk = disk;
   }
 
   /** Returns null if every service is accepted. */
   ask(services: readonly ProjectService[]): RiskQuestion | null {
     const accepted = this.#unsaved.union(new Set(this.#read()));
-    const pending = services.filter((each) => !accepted.has(keyOf(each)));
-    return pending.length === 0 ? null : { risks: pending.map(describeService), token: digest(pending.map(keyOf)) };
+    const keys = this.#listKeys(services);
+    const pending = services.filter((_, index) => !accepted.has(keys[index] ?? ''));
+    if (pending.length === 0) return null;
+    const token = digest(keys.filter((key) => !accepted.has(key)));
+    return { risks: [...pending.map(describeService), ...describeComposeFiles(pending)], token };
   }
 
   accept(services: readonly ProjectService[]): void {
-    const accepted = [...new Set([...this.#read(), ...services.map(keyOf)])].slice(-keysMax);
+    const accepted = [...new Set([...this.#read(), ...this.#listKeys(services)])].slice(-keysMax);
     this.#directory.createFolder();
     this.#directory.writeDocument(fileName, { accepted });
   }
 
   acceptOnce(services: readonly ProjectService[]): void {
-    for (const service of services) this.#unsaved.add(keyOf(service));
+    for (const key of this.#listKeys(services)) this.#unsaved.add(key);
+  }
+
+  #listKeys(services: readonly ProjectService[]): string[] {
+    const digests = new Map<string, string>();
+    const digestOnce = (files: readonly string[]): string => {
+      const result = digests.get(files.join('\n')) ?? digestComposeFiles(this.#disk, files);
+      digests.set(files.join('\n'), result);
+      return result;
+    };
+    return services.map((service) => {
+      const { name, command, compose, directory, env } = service;
+      const program = compose === undefined ? command : [compose, digestOnce(compose.files)];
+      return digest([name, program, directory, env, ...listChecks(service).map((each) => each.command)]);
+    });
   }
 
   /** A damaged record accepts nothing. */
@@ -70,11 +85,18 @@ export const formatCommand = ({ command, compose }: Pick<ProjectService, 'comman
   return revealHidden(typeof words === 'string' ? words : words.map(quote).join(' '));
 };
 
+function describeComposeFiles(services: readonly ProjectService[]): string[] {
+  const files = [...new Set(services.flatMap(({ compose }) => compose?.files ?? []))];
+  if (files.length === 0) return [];
+  const sentence = `Docker Compose builds and starts these containers and their dependencies from ${files.join(' and ')}, which can mount any folder and run any program`;
+  return [revealHidden(sentence)];
+}
+
 function describeService(service: ProjectService): string {
   const variables = Object.entries(service.env).map(([name, value]) => `${name}=${quote(value)}`);
   const rest = variables.length === 0 ? '' : `, with ${variables.join(' ')}`;
   const checks = listChecks(service).map((each) => `, and a drill checks it with \`${formatCommand(each)}\``);
-  return revealHidden(
-    `${service.name} runs \`${formatCommand(service)}\` in ${service.directory}${rest}${checks.join('')}`,
-  );
+  const place = service.compose === undefined ? ` in ${service.directory}` : '';
+  const folder = place === '' && checks.length > 0 ? ` in ${service.directory}` : '';
+  return revealHidden(`${service.name} runs \`${formatCommand(service)}\`${place}${rest}${checks.join('')}${folder}`);
 }

@@ -43,12 +43,12 @@ function setUp() {
     site: {
       clock,
       programs: { canFreeze: true, start },
-      prepare: ({ command = [] }) => Promise.resolve([command].flat()),
+      prepare: ({ command }) => Promise.resolve([command].flat()),
       valuesOf: (_, instance) => ({ bootstrap: 'broker:1', instance: String(instance) }),
       markStarted: () => undefined,
       markExited: () => undefined,
     },
-    consent: new ServiceConsent(new ClusterDirectory('/cluster', disk)),
+    consent: new ServiceConsent(new ClusterDirectory('/cluster', disk), disk),
     pushes,
     declare: () => Promise.resolve(),
   });

@@ -7,7 +7,9 @@ import type { ServiceStartOutcome } from '../../contract/endpoints/services.ts';
 import type { PushDispatcher } from '../../contract/pushes.ts';
 import type { RiskQuestion } from '../../contract/workspace-views.ts';
 import { formatList } from '../../core/text/format.ts';
-import type { ProjectService } from '../../project/project.ts';
+import type { ComposeService, ProjectService } from '../../project/project.ts';
+import { digest } from '../../project/risk-review.ts';
+import type { Container } from './compose/docker.ts';
 import type { ServiceConsent } from './service-consent.ts';
 import { ServiceOutput } from './service-output.ts';
 import { ServiceRunner, type ServiceSite } from './service-runner.ts';
@@ -34,6 +36,20 @@ export type ServiceChanges = {
 
 const isSame = (a: ProjectService, b: ProjectService): boolean => JSON.stringify(a) === JSON.stringify(b);
 const namesOf = (services: readonly { readonly name: string }[]): string[] => services.map(({ name }) => name);
+
+const isComposeService = (service: ProjectService): service is ComposeService => service.compose !== undefined;
+
+function addReplacements(question: RiskQuestion | null, replaced: readonly Container[]): RiskQuestion | null {
+  if (replaced.length === 0) return question;
+  const risks = replaced.map(
+    ({ Name, State }) =>
+      `Your ${State.Running ? 'running' : 'stopped'} container ${Name} is replaced, which keeps its volumes and deletes any other files that it has written`,
+  );
+  return {
+    risks: [...(question?.risks ?? []), ...risks],
+    token: digest([question?.token, ...replaced.map(({ Id }) => Id).toSorted()]),
+  };
+}
 
 export class ServiceManager {
   readonly #options: ServiceManagerOptions;
@@ -90,9 +106,17 @@ export class ServiceManager {
   ): Promise<ServiceStartOutcome> {
     // A question about all services includes the traffic, because a drill cannot ask before it starts that.
     const named = selectByName(services, names);
-    const question = this.#options.consent.ask(named);
+    const { consent, site } = this.#options;
+    const inContainers = named.filter(isComposeService);
+    const replaced =
+      inContainers.length === 0
+        ? []
+        : ((await site.containers?.listReplaced(inContainers, services.filter(isComposeService))) ?? []);
+    const ofCommands = consent.ask(named);
+    const question = addReplacements(ofCommands, replaced);
     if (question !== null && question.token !== token) return { question, services: this.list() };
-    if (question !== null) this.#options.consent.accept(named);
+    if (ofCommands !== null) consent.accept(named);
+    site.containers?.allowReplacing(replaced);
     await this.load(services);
     await this.#run(how, names === undefined ? named.filter(({ isTraffic }) => !isTraffic) : named);
     return { question: null, services: this.list() };
@@ -205,6 +229,11 @@ export class ServiceManager {
   #createRunner(service: ProjectService): ServiceRunner {
     return new ServiceRunner(service, {
       site: this.#options.site,
+      peers: {
+        find: (name) => this.#runners.values().find(({ definition }) => definition.compose?.service === name)?.view,
+        start: (name) => this.startAccepted([name]),
+        isAccepted: (each) => this.#options.consent.ask([each]) === null,
+      },
       print: (instance, kind, text) => this.#print(service.name, instance, kind, text),
       onChange: () => this.#publish(),
     });

@@ -1,15 +1,22 @@
 // Runs the instances of one declared service, and restarts those that exit with an error.
 
-import type { DeclaredService, DeclaredServiceState, ServiceOutputLine } from '../../contract/declared-services.ts';
+import {
+  missingAddressNote,
+  type DeclaredService,
+  type DeclaredServiceState,
+  type ServiceOutputLine,
+} from '../../contract/declared-services.ts';
+import { assertDefined } from '../../core/assert.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { formatDuration } from '../../core/text/format.ts';
 import { HelperCommandRunner, type CommandOutcome } from '../../drills/program-under-test/helper-command-runner.ts';
 import type { PlaceholderValues } from '../../drills/program-under-test/placeholders.ts';
 import { ProgramInstances, type ProgramProcess } from '../../drills/program-under-test/program-instances.ts';
-import type { ProjectService } from '../../project/project.ts';
+import type { CommandService, ProjectService } from '../../project/project.ts';
 import type { ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { InstanceEnding } from '../../service-drill/service-drill-environment.ts';
+import type { ContainerSite, DeclaredPeers } from './compose/container-site.ts';
 import { judgeExit, type ExitOutcome } from './judge-exit.ts';
 import { formatCommand } from './service-consent.ts';
 
@@ -18,18 +25,23 @@ export type ServiceSite = {
   readonly clock: Clock;
   readonly programs: ProgramLauncher;
   /** Resolves with the words of the command. Rejects with a complete sentence if the service cannot be started. */
-  prepare(service: ProjectService): Promise<readonly string[]>;
-  valuesOf(name: string, instance: number): PlaceholderValues;
+  prepare(service: CommandService): Promise<readonly string[]>;
+  /** Absent on a site that cannot run containers. */
+  readonly containers?: Pick<ContainerSite, 'prepare' | 'listReplaced' | 'allowReplacing'>;
+  /** With `isOutside`, the values are for a command that runs on this machine, beside the instance's container. */
+  valuesOf(name: string, instance: number, isOutside?: boolean): PlaceholderValues;
   markStarted(name: string, instance: number, pid: number): void;
   markExited(name: string, instance: number): void;
 };
 
 type RunnerOptions = {
   readonly site: ServiceSite;
+  readonly peers: DeclaredPeers;
   readonly print: (instance: number, kind: ServiceOutputLine['kind'], text: string) => void;
   readonly onChange: () => void;
 };
 
+type Launch = { readonly programs: ProgramLauncher; readonly command: readonly string[] };
 type Restart = { readonly timer: Timer; readonly wallMs: number };
 
 export class ServiceRunner {
@@ -43,6 +55,10 @@ export class ServiceRunner {
   readonly #outcomes = new Map<number, ExitOutcome>();
   readonly #restarts = new Map<number, Restart>();
   #transition: 'starting' | 'stopping' | null = null;
+  /** Ends the preparation of containers, which can take minutes. Every request to stop the service aborts it. */
+  #preparation = new AbortController();
+  #progress: string | null = null;
+  #lacksAddress = false;
   #crashes = 0;
   #lastExit: DeclaredService['lastExit'] = null;
   #address: string | null = null;
@@ -63,7 +79,7 @@ export class ServiceRunner {
   }
 
   get view(): DeclaredService {
-    const { name, directory, isTraffic, instances } = this.definition;
+    const { name, directory, isTraffic, instances, compose } = this.definition;
     const running = this.#instances?.runningProcesses ?? [];
     const failure = [...this.#outcomes.values()].find(({ kind }) => kind === 'failed' || kind === 'crash-loop');
     const restartTimes = [...this.#restarts.values()].map(({ wallMs }) => wallMs);
@@ -81,6 +97,7 @@ export class ServiceRunner {
       crashes: this.#crashes,
       lastExit: this.#lastExit,
       restartWallMs: restartTimes.length === 0 ? null : Math.min(...restartTimes),
+      ...(compose && { container: { progress: this.#progress, lacksAddress: this.#lacksAddress } }),
     };
   }
 
@@ -93,22 +110,24 @@ export class ServiceRunner {
 
   /** Starts the instances that are not running. If some are, they decide the definition. */
   start(definition: ProjectService): Promise<void> {
-    return this.#request(() => this.#start(definition));
+    const { signal } = this.#preparation;
+    return this.#request(() => this.#start(definition, signal));
   }
 
   stop(): Promise<void> {
-    this.stopCount += 1;
+    this.#noteStopRequest();
     return this.#request(() => this.#stop());
   }
 
   restart(definition: ProjectService): Promise<void> {
-    this.stopCount += 1;
-    return this.#request(() => this.#stop().then(() => this.#start(definition)));
+    this.#noteStopRequest();
+    const { signal } = this.#preparation;
+    return this.#request(() => this.#stop().then(() => this.#start(definition, signal)));
   }
 
-  /** A platform that can freeze a process has all the signals. */
+  /** A platform that can freeze a process has all the signals. A container gets its signals from the engine. */
   get canDeploy(): boolean {
-    return this.#options.site.programs.canFreeze;
+    return this.definition.compose !== undefined || this.#options.site.programs.canFreeze;
   }
 
   get runningInstances(): number[] {
@@ -139,7 +158,7 @@ export class ServiceRunner {
     const { definition } = this;
     if (typeof definition.check !== 'object') return { lines: [], failure: 'it has no check', isMissing: true };
     const command = await site.prepare({ ...definition, compose: undefined, command: definition.check.command });
-    const values = (): PlaceholderValues => site.valuesOf(definition.name, 1);
+    const values = (): PlaceholderValues => site.valuesOf(definition.name, 1, definition.compose !== undefined);
     const commands = new HelperCommandRunner({ clock: site.clock, programs: site.programs, plan: definition, values });
     const stop = (): void => void commands.stop();
     const ended = AbortSignal.any([signal, this.#closing.signal]);
@@ -163,18 +182,24 @@ export class ServiceRunner {
     return this.#closing.signal.aborted;
   }
 
+  #noteStopRequest(): void {
+    this.stopCount += 1;
+    this.#preparation.abort();
+    this.#preparation = new AbortController();
+  }
+
   #request(run: () => Promise<void>): Promise<void> {
     this.#pendingRequests += 1;
     const request = this.#lastRequest.then(run).finally(() => {
       this.#pendingRequests -= 1;
-      this.#transition = null;
+      this.#transition = this.#progress = null;
       this.#options.onChange();
     });
     this.#lastRequest = request.catch(() => undefined);
     return request;
   }
 
-  async #start(definition: ProjectService): Promise<void> {
+  async #start(definition: ProjectService, signal: AbortSignal): Promise<void> {
     if (this.#isClosed || this.#instances?.running === this.definition.instances) return;
     this.#forgetExits();
     if (this.#instances === null || this.#instances.running === 0) {
@@ -182,8 +207,9 @@ export class ServiceRunner {
       this.#transition = 'starting';
       this.#options.onChange();
       try {
-        this.#instances = this.#createInstances(await this.#options.site.prepare(definition));
+        this.#instances = this.#createInstances(await this.#prepare(definition, signal));
       } catch (error) {
+        if (definition.compose !== undefined && signal.aborted) return this.#options.print(1, 'note', 'Not started.');
         this.#outcomes.set(1, { kind: 'failed', sentence: errorMessage(error) });
         return this.#options.print(1, 'problem', errorMessage(error));
       }
@@ -191,6 +217,24 @@ export class ServiceRunner {
     for (let number = 1; number <= this.definition.instances; number++) this.#startInstance(number);
     // A program that cannot be started reports that in the next iteration of the event loop.
     await new Promise<void>((resolve) => void this.#options.site.clock.soon(resolve));
+  }
+
+  async #prepare(definition: ProjectService, signal: AbortSignal): Promise<Launch> {
+    const { site, peers, print, onChange } = this.#options;
+    if (definition.compose === undefined) return { programs: site.programs, command: await site.prepare(definition) };
+    const showProgress = (text: string): void => {
+      if (text === this.#progress) return;
+      this.#progress = text;
+      print(1, 'note', `${text}…`);
+      onChange();
+    };
+    const report = { signal, showProgress, print: (kind: 'output' | 'note', text: string) => print(1, kind, text) };
+    const prepared = await assertDefined(site.containers, 'a site for containers').prepare(definition, report, peers);
+    signal.throwIfAborted();
+    this.#lacksAddress = !prepared.hasOwnAddress;
+    if (this.#lacksAddress) print(1, 'note', missingAddressNote);
+    const start: ProgramLauncher['start'] = ({ command: [instance] }) => prepared.start(Number(instance));
+    return { programs: { canFreeze: false, start }, command: ['{instance}'] };
   }
 
   async #stop(): Promise<void> {
@@ -220,12 +264,12 @@ export class ServiceRunner {
     this.#lastExit = null;
   }
 
-  #createInstances(command: readonly string[]): ProgramInstances {
+  #createInstances({ programs, command }: Launch): ProgramInstances {
     const { site, print } = this.#options;
     const { name, env, directory } = this.definition;
     return new ProgramInstances({
       clock: site.clock,
-      programs: site.programs,
+      programs,
       plan: { name, command, env, directory, ready: null, restarts: false },
       valuesOf: (instance) => site.valuesOf(name, instance),
       onOutput: (_, text, kind, number) => kind === 'output' && print(number, kind, text),
@@ -260,6 +304,7 @@ export class ServiceRunner {
       lastLines,
       earlierExitsInRow: earlier?.kind === 'restart' ? earlier.exitsInRow : 0,
       restarts,
+      isContainer: command === undefined,
       program: typeof command === 'string' ? null : (command?.[0] ?? null),
     });
     this.#outcomes.set(number, outcome);

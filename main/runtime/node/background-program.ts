@@ -12,6 +12,9 @@ export type BackgroundProgram = {
   end(): Promise<void>;
 };
 
+/** `docker compose up` stops its containers one level of dependencies after another, and gives each level 10 s. */
+const shutdownMsMax = 60_000;
+
 export function runInBackground(command: readonly string[], env: NodeJS.ProcessEnv): BackgroundProgram {
   const tree = new ProgramWatchdog().createProcessTree({ sharesProcessGroup: true });
   const child = spawnCommand(command, { stdio: ['ignore', 2, 2], env: { ...env, ...tree.env } });
@@ -23,7 +26,7 @@ export function runInBackground(command: readonly string[], env: NodeJS.ProcessE
       return { code, signal };
     }),
     async end() {
-      await endLeftovers(tree);
+      await endLeftovers(tree, shutdownMsMax);
       // Windows has no marked processes, and a program can clear its environment.
       child.kill('SIGKILL');
       tree.release();

@@ -46,9 +46,9 @@ export async function runInForeground(
   }
 }
 
-export async function endLeftovers(tree: ProgramProcessTree): Promise<void> {
+export async function endLeftovers(tree: ProgramProcessTree, graceMs = leftoverGraceMs): Promise<void> {
   if (tree.signalMarked('SIGTERM') === 0) return;
-  const deadlineMs = performance.now() + leftoverGraceMs;
+  const deadlineMs = performance.now() + graceMs;
   while (performance.now() < deadlineMs && tree.signalMarked(0) > 0) await pause(leftoverPollMs);
   tree.signalMarked('SIGKILL');
 }

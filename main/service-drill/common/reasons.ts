@@ -9,6 +9,7 @@ import { wordFinding } from './finding-words.ts';
 import { isLeftUnchecked, listServiceFindings, type ServiceFinding, type FindingKind } from './service-findings.ts';
 import {
   findMissingEvidence,
+  isUnidentified,
   judgeService,
   listPossibleHalves,
   listUnmetKinds,
@@ -64,6 +65,7 @@ function describeEnding(drill: ServiceDrill, { ending }: DrilledService): string
 }
 
 export function describeUntested(drill: ServiceDrill, service: DrilledService): string {
+  if (isUnidentified(drill, service)) return 'not identified';
   if (service.presence === 'absent') return service.isStopped ? 'not running' : 'never connected';
   return service.presence === 'ended' ? describeEnding(drill, service) : 'no traffic';
 }
@@ -85,6 +87,11 @@ const mayWriteElsewhere = ({ services }: ServiceDrill, { knownOnlyBy, writtenTop
 
 function describeMissing(drill: ServiceDrill, service: DrilledService, cause: MissingEvidence): [string, string] {
   switch (cause) {
+    case 'unidentified':
+      return [
+        'has no address of its own, so Highwater could not tell its connections apart',
+        'Set the variable from which it reads the brokers to {bootstrap}, under its env in the project file.',
+      ];
     case 'ended':
       return [describeEnding(drill, service), 'Find the reason in its log, and drill again.'];
     case 'unfinished':

@@ -17,6 +17,7 @@ export type ServiceDrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
 
 /**
  * The evidence that a pass lacks:
+ * - `unidentified`: it runs in a container, and may be one of the clients without a known process
  * - `ended`: the service ended after the first failure had begun, for an unknown reason
  * - `unfinished`: the drill did not run to its end
  * - `unobservable`: it reads without a group, and writes nothing
@@ -27,6 +28,7 @@ export type ServiceDrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
  * - `partial`: the drill repeated only a part of another
  */
 export type MissingEvidence =
+  | 'unidentified'
   | 'ended'
   | 'unfinished'
   | 'unobservable'
@@ -40,6 +42,10 @@ const hasEndedInDrill = ({ ending }: DrilledService): boolean => ending?.kind ==
 
 export const isTested = (service: DrilledService): boolean =>
   service.hadTraffic && (service.presence === 'present' || hasEndedInDrill(service));
+
+export const isUnidentified = ({ services, criteria }: ServiceDrill, { lacksAddress }: DrilledService): boolean =>
+  // A drill of named services has no rows for the other clients.
+  lacksAddress === true && (criteria.names.length > 0 || services.some((each) => each.knownOnlyBy !== undefined));
 
 /** Whether a kind of failure applies to a service. A drill restarts only the services that Highwater runs. */
 export const appliesTo = ({ criteria }: ServiceDrill, { name }: DrilledService, kind: FailureKind): boolean =>
@@ -92,6 +98,7 @@ export function findMissingEvidence(drill: ServiceDrill, service: DrilledService
   const isUnmet = listUnmetKinds(drill, service).some((each) => each === (kind ?? each));
   const isWhole = kind === undefined;
   const conditions: readonly (readonly [MissingEvidence, boolean])[] = [
+    ['unidentified', isUnidentified(drill, service)],
     ['ended', hasEndedInDrill(service) && (isWhole || isUnmet)],
     ['unfinished', isWhole && (drill.phase !== 'over' || drill.problem !== null)],
     ['unobservable', service.isUnobservable],
@@ -108,6 +115,7 @@ export function findMissingEvidence(drill: ServiceDrill, service: DrilledService
 export function judgeService(drill: ServiceDrill, service: DrilledService, kind?: FailureKind): ServiceVerdict {
   const [worst] = listServiceFindings(drill, service, listEncounters(drill, service, kind));
   if (worst?.weight === 'fails') return 'failed';
+  if (isUnidentified(drill, service)) return 'undecided';
   if (!isTested(service) || (kind !== undefined && !appliesTo(drill, service, kind))) return 'notTested';
   return worst?.weight === 'doubt' || findMissingEvidence(drill, service, kind) !== null ? 'undecided' : 'passed';
 }

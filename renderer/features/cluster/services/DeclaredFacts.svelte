@@ -1,6 +1,6 @@
 <!-- The rows of the selected service that only a service run by Highwater has: its problem, its exit and its address. -->
 <script lang="ts">
-  import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
+  import { missingAddressNote, type DeclaredService } from '../../../../main/contract/declared-services.ts';
   import { getModel, getPage } from '../../../state/context.ts';
   import { describeExit, findMainGroup, isCrashing } from '../../../state/declared-troubles.ts';
   import { followOddRecord } from '../../../state/odd-record.svelte.ts';
@@ -13,7 +13,7 @@
   const { router } = getPage();
   const model = getModel();
 
-  const { name, state, problem, lastExit } = $derived(service);
+  const { name, state, problem, lastExit, container } = $derived(service);
   const view = $derived(model.current.facts.declaredServices?.find((each) => each.name === name));
   const hasCrashed = $derived(isCrashing(service, model.current.facts.wallMs));
   const group = $derived(lastExit === null ? undefined : findMainGroup(name, model.current));
@@ -43,8 +43,14 @@
     <span class="mono truncate">{view.bootstrap}</span><CopyButton text={view.bootstrap} label="Copy the address" />
   </dd>
   <dd class="state">
-    It is running, but has not connected. It gets this address in <code>KAFKA_BOOTSTRAP_SERVERS</code>, and wherever the
-    project file has <code>{'{bootstrap}'}</code>.
+    {#if container === undefined}
+      It is running, but has not connected. It gets this address in <code>KAFKA_BOOTSTRAP_SERVERS</code>, and wherever
+      the project file has <code>{'{bootstrap}'}</code>.
+    {:else if container.lacksAddress}
+      It is running, but has not connected. {missingAddressNote}
+    {:else}
+      It is running, but has not connected. It gets this address wherever the Compose files have the broker’s.
+    {/if}
   </dd>
 {/if}
 

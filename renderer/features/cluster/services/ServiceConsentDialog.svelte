@@ -23,7 +23,7 @@
       danger
     >
       <RiskList risks={question.risks} hasCommands />
-      <p>{serviceConsentNote} Highwater asks again if a command, its folder or its variables change.</p>
+      <p>{serviceConsentNote} Highwater asks again if a command, its folder, its variables or a Compose file change.</p>
     </DialogForm>
   </Dialog>
 {/if}

@@ -1,6 +1,6 @@
 // Gives every declared service a card, with the state of its processes and the topics that it is known to use.
 
-import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
+import { missingAddressNote, type DeclaredService } from '../../../../main/contract/declared-services.ts';
 import type { DeclaredServiceView, ServiceView } from '../../../../main/contract/service-views.ts';
 import type { ClusterModel } from '../../../state/cluster-model.ts';
 import {
@@ -52,7 +52,7 @@ export function showDeclaration(
     return { ...card, links, state: toPlainState(view.processIds.length > 0 ? 'Running' : 'Not running') };
   const ownState = findState(service, view, card, cluster);
   const instances = service.instances > 1 ? `${plural(service.instances, 'instance')} · ` : '';
-  const showsAddress = ownState?.word === notConnected.word;
+  const showsAddress = ownState?.word === notConnected.word && service.container?.lacksAddress !== true;
   return {
     ...card,
     links,
@@ -90,8 +90,10 @@ function findState(
   // A program that the user has started on the service's address, as in a debugger, has a state of its own.
   if (state === 'stopped' && view.processIds.length === 0 && card.service?.exitedMs === null) return null;
   if (state === 'stopped' && isTraffic) return toPlainState('Runs during a drill');
+  if (service.container?.progress) return toPlainState(service.container.progress);
   if (state !== 'running') return toPlainState(`${stateTexts[state]}${lag}`);
-  if (!view.hasConnected) return notConnected;
+  if (!view.hasConnected)
+    return service.container?.lacksAddress === true ? { ...notConnected, tip: missingAddressNote } : notConnected;
   const hasWork = cluster.facts.services?.some(({ name }) => name === service.name) === true;
   return hasWork ? null : toPlainState('Connected');
 }

@@ -1,0 +1,81 @@
+// Presents one run of a container as a program. Its process is a `docker` command that starts the container, relays its
+// output and exits with its code. Signals go to the engine instead, because killing that command leaves the container running.
+
+import { errorMessage } from '../../../core/error-message.ts';
+import type { Docker } from '../../../runtime/docker.ts';
+import { waitAtMost } from '../../../runtime/pause.ts';
+import type { ProgramExit, RunningProgram } from '../../../runtime/programs.ts';
+import type { Clock } from '../../../runtime/runtime.ts';
+import { inspectContainers } from './docker.ts';
+
+/** The caller kills the container at its own deadline and reports that, so the engine's deadline must come later. */
+const stopMarginSeconds = 5;
+const repeatIntervalMs = 1000;
+const killAttemptsMax = 5;
+const killMsMax = 10_000;
+const engineMarginMs = 30_000;
+
+type ContainerRun = {
+  readonly docker: Docker;
+  readonly clock: Clock;
+  readonly id: string;
+  readonly stopTimeoutMs: number;
+  /** The arguments of the `docker` command that runs the container in the foreground. */
+  readonly words: readonly string[];
+};
+
+/** Without `-t`, the container's own setting applies, with which Podman kills it at once. */
+export const stopCommand = (seconds: number): string[] => ['stop', '-t', String(seconds)];
+
+export const stopTimeLimitMs = (seconds: number): number => seconds * 1000 + engineMarginMs;
+
+export function runContainer({ docker, clock, id, stopTimeoutMs, words }: ContainerRun): RunningProgram {
+  const attached = docker.start(words);
+  const seconds = Math.ceil(stopTimeoutMs / 1000) + stopMarginSeconds;
+  const stop = () => docker.query([...stopCommand(seconds), id], { timeoutMs: stopTimeLimitMs(seconds) });
+  let request: 'stop' | 'kill' | null = null;
+  let hasDetached = false;
+  let lastLine = '';
+  attached.onLine((line) => (lastLine = line));
+  const detached = new Promise<ProgramExit>((resolve) => attached.onExit(resolve)).finally(() => (hasDetached = true));
+
+  /** A request that reaches the engine before the start has no effect, or is refused, so it is repeated. */
+  const repeat = async (kind: 'stop' | 'kill'): Promise<void> => {
+    request = kind;
+    const isNeeded = (): boolean => !hasDetached && request === kind;
+    for (let attempt = 1; isNeeded(); attempt++) {
+      // The engine does not respond. The cluster's shutdown tries the container again.
+      if (kind === 'kill' && attempt > killAttemptsMax) return void attached.signal('SIGKILL');
+      await (kind === 'stop' ? stop() : docker.query(['kill', id], { timeoutMs: killMsMax })).catch(() => undefined);
+      await waitAtMost(clock, repeatIntervalMs, detached);
+    }
+  };
+
+  /** The command also fails if the engine cannot start the container, or goes away. That is no crash of the service. */
+  const findEngineProblem = async (): Promise<string | null> => {
+    const [container] = await inspectContainers(docker, [id]);
+    if (container === undefined || container.State.Running) {
+      await stop();
+      return 'Docker’s connection to the container ended, so the container was stopped.';
+    }
+    const reason = container.State.Error || (container.State.Status === 'created' ? lastLine : null);
+    return reason === null ? null : `Docker could not start its container: ${reason}`;
+  };
+
+  const exited = detached.then(async (exit): Promise<ProgramExit> => {
+    if (request !== null || exit.code === 0) return exit;
+    const problem = await findEngineProblem().catch(errorMessage);
+    return problem === null ? exit : { code: null, signal: null, problem };
+  });
+  return {
+    pid: attached.pid,
+    onLine: (receive) => attached.onLine(receive),
+    onExit: (receive) => void exited.then(receive),
+    shutDown: () => void (request === null && repeat('stop')),
+    signal(name) {
+      if (hasDetached || name !== 'SIGKILL') return false;
+      if (request !== 'kill') void repeat('kill');
+      return true;
+    },
+  };
+}

@@ -1,0 +1,303 @@
+// Creates the containers of a cluster's Compose services, and starts their dependencies. Every `docker compose up` names
+// one service and has `--no-deps`, so Compose never decides by itself to replace or to start a container of the user's.
+
+import { hasGivenUp, isServiceActive, type DeclaredService } from '../../../contract/declared-services.ts';
+import { assertDefined } from '../../../core/assert.ts';
+import { errorMessage } from '../../../core/error-message.ts';
+import type { ComposeService } from '../../../project/project.ts';
+import { digest } from '../../../project/risk-review.ts';
+import { pause } from '../../../runtime/pause.ts';
+import type { RunningProgram } from '../../../runtime/programs.ts';
+import type { Runtime } from '../../../runtime/runtime.ts';
+import type { OverrideTarget } from './build-override.ts';
+import { isStartedByCompose, listNeeded } from './compose-config.ts';
+import { changedFilesSentence, ComposeProject, type ProjectOptions, type StartReport } from './compose-project.ts';
+import { ContainerCleanup } from './container-cleanup.ts';
+import { runContainer } from './container-program.ts';
+import { ContainerRoutes, mayUseCluster, type RouteOptions } from './container-routes.ts';
+import { listContainers, notStarted, type Container } from './docker.ts';
+import { findConflict, listForeign } from './find-conflicts.ts';
+import { describeCondition, judgeDependency } from './judge-dependency.ts';
+
+const pollMs = 500;
+/** Docker's default. */
+const dependencyStopSeconds = 10;
+
+export type ContainerSiteOptions = Omit<ProjectOptions, 'temporaryName'> &
+  RouteOptions & {
+    readonly runtime: Pick<Runtime, 'random'>;
+    readonly isTemporary: boolean;
+    readonly allowsExternal: boolean;
+  };
+
+/** The other declared services, as far as a service in a container can depend on them. */
+export type DeclaredPeers = {
+  /** Finds a declared service by its name in the Compose files. */
+  find(composeName: string): DeclaredService | undefined;
+  start(name: string): Promise<unknown>;
+  isAccepted(service: ComposeService): boolean;
+};
+
+export type PreparedContainers = {
+  start(instance: number): RunningProgram;
+  /** False if the Compose files do not give the service the broker's address. */
+  readonly hasOwnAddress: boolean;
+};
+
+/** The starts that overlap. They share one reading of the files, and one start of each dependency. */
+type Batch = {
+  readonly project: Promise<ComposeProject>;
+  readonly dependencies: Map<string, Promise<void>>;
+  size: number;
+};
+type Start = StartReport & { readonly project: ComposeProject; readonly batch: Batch; readonly peers: DeclaredPeers };
+
+export class ContainerSite {
+  readonly #options: ContainerSiteOptions & ProjectOptions;
+  readonly #owner: string;
+  readonly #routes: ContainerRoutes;
+  readonly #cleanup: ContainerCleanup;
+  /** The ids of the user's containers that may be replaced. */
+  readonly #replaceable = new Set<string>();
+  readonly #batches = new Map<string, Batch>();
+  #lastCreation: Promise<unknown> = Promise.resolve();
+
+  constructor(options: ContainerSiteOptions) {
+    const suffix = Buffer.from(options.runtime.random.bytes(6)).toString('hex');
+    this.#options = { ...options, temporaryName: options.isTemporary ? `highwater-${suffix}` : null };
+    this.#owner = digest([options.directory.path]).slice(0, 16);
+    this.#routes = new ContainerRoutes(options);
+    this.#cleanup = new ContainerCleanup(options.docker);
+  }
+
+  /** Lists the user's containers that a start would replace. If the start is going to fail, it lists none. */
+  async listReplaced(services: readonly ComposeService[], all: readonly ComposeService[]): Promise<Container[]> {
+    const [first] = services;
+    if (first === undefined || this.#options.isTemporary) return [];
+    try {
+      const project = await ComposeProject.read(this.#options, first.compose.files);
+      const named = services.map(({ compose }) => compose.service);
+      const needed = [...listNeeded(project.config, named, project.roles.replaced).keys()];
+      const declared = needed.filter((name) => all.some(({ compose }) => compose.service === name));
+      return this.#listForeign(project, declared, await listContainers(this.#options.docker, project.config.name));
+    } catch {
+      // The start meets the same failure, and reports it on the service's card.
+      return [];
+    }
+  }
+
+  allowReplacing(containers: readonly Container[]): void {
+    for (const { Id } of containers) this.#replaceable.add(Id);
+  }
+
+  /** Resolves when the dependencies are ready, and the service's containers exist. Rejects with a complete sentence. */
+  async prepare(service: ComposeService, report: StartReport, peers: DeclaredPeers): Promise<PreparedContainers> {
+    const key = JSON.stringify(service.compose.files);
+    const batch: Batch = this.#batches.get(key) ?? {
+      project: ComposeProject.read(this.#options, service.compose.files),
+      dependencies: new Map(),
+      size: 0,
+    };
+    this.#batches.set(key, batch);
+    batch.size += 1;
+    try {
+      report.showProgress('Reading the Compose files');
+      const start = { ...report, project: await batch.project, batch, peers };
+      // The files may have changed while this start waited for a stop.
+      if (!peers.isAccepted(service)) throw notStarted(changedFilesSentence);
+      await this.#requireSafe(start.project, service);
+      await this.#startDependencies(start, service.compose.service);
+      report.showProgress('Creating its container');
+      return await this.#queue(() => this.#create(start, service));
+    } finally {
+      if (--batch.size === 0) this.#batches.delete(key);
+    }
+  }
+
+  /** Call this once the declared services have stopped. */
+  async close(): Promise<void> {
+    await this.#cleanup.run();
+    await this.#routes.close();
+  }
+
+  #listForeign({ config }: ComposeProject, services: readonly string[], containers: readonly Container[]): Container[] {
+    const foreign = listForeign(containers, { project: config.name, services, owner: this.#owner });
+    return foreign.filter(({ Id }) => !this.#replaceable.has(Id));
+  }
+
+  #requireReplaceable(project: ComposeProject, name: string, containers: readonly Container[]): void {
+    const [foreign] = this.#listForeign(project, [name], containers);
+    if (foreign === undefined) return;
+    throw notStarted(
+      `It would replace your container ${foreign.Name}. To allow that, start it in the app, or with “highwater service start”.`,
+    );
+  }
+
+  async #requireSafe(
+    project: ComposeProject,
+    { compose: { service: name }, instances }: ComposeService,
+  ): Promise<void> {
+    const { docker, isTemporary, allowsExternal, temporaryName } = this.#options;
+    const { config, roles } = project;
+    if (roles.replaced.has(name)) throw notStarted(`Highwater takes the place of ${name}, and so does not start it.`);
+    if (isStartedByCompose(config, project.getService(name)) && instances > 1)
+      throw notStarted('It can have only one instance, because it has a hook, or a config or secret without a file.');
+    const containers = await listContainers(docker);
+    const needed = listNeeded(config, [name], roles.replaced);
+    const resolvePath = (path: string): string => docker.resolveMount(path);
+    const facts = { config, replaced: roles.replaced, needed, containers, isTemporary, allowsExternal, resolvePath };
+    const conflict = findConflict(facts);
+    if (conflict !== null) throw notStarted(conflict);
+    this.#requireReplaceable(project, name, containers);
+    if (temporaryName !== null) this.#cleanup.addTemporaryProject(temporaryName);
+  }
+
+  /** Two commands at once could both create the project's network. */
+  #queue<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#lastCreation.then(work);
+    this.#lastCreation = result.catch(() => undefined);
+    return result;
+  }
+
+  #list({ config }: ComposeProject, name: string): Promise<Container[]> {
+    return listContainers(this.#options.docker, config.name, name);
+  }
+
+  /** A network has no gateway until it exists, so Compose may have to create it first, without a new container. */
+  async #openRoutes(start: Start, name: string): Promise<OverrideTarget['hosts']> {
+    const { project } = start;
+    const open = () => this.#routes.open(project, name, (text) => start.print('note', text));
+    const hosts = await open();
+    if (hosts !== null) return hosts;
+    const scale = `--scale=${name}=${(await this.#list(project, name)).length}`;
+    await project.up({ service: name, hosts: new Map() }, ['--no-start', '--no-recreate', scale], start);
+    return assertDefined(await open(), 'a network that Compose has created');
+  }
+
+  /** Each instance needs its own address, so the service is scaled up in steps, with another override for each. */
+  async #create(start: Start, service: ComposeService): Promise<PreparedContainers> {
+    const { docker, runtime } = this.#options;
+    const { project } = start;
+    const name = service.compose.service;
+    start.signal.throwIfAborted();
+    this.#requireReplaceable(project, name, await this.#list(project, name));
+    const hosts = await this.#openRoutes(start, name);
+    const stopSeconds = Math.ceil(service.stopTimeoutMs / 1000);
+    const created: { id: string; target: OverrideTarget; hasOwnAddress: boolean }[] = [];
+    for (let number = 1; number <= service.instances; number++) {
+      const { hasOwnAddress, ...settings } = await this.#routes.configure(project, service, number);
+      const target = { service: name, hosts, instance: { ...settings, owner: this.#owner } };
+      const how = number === 1 ? '--build' : '--no-recreate';
+      await project.up(target, ['--no-start', how, `--timeout=${stopSeconds}`, `--scale=${name}=${number}`], start);
+      const added = (await this.#list(project, name)).find(({ Id }) => created.every(({ id }) => id !== Id));
+      if (added === undefined) throw notStarted(`Docker Compose has created no container for ${name}.`);
+      created.push({ id: added.Id, target, hasOwnAddress });
+      this.#cleanup.addContainer(added.Id, { kind: 'service', stopSeconds });
+    }
+    const hasOwnAddress = created.every((each) => each.hasOwnAddress);
+    this.#routes.setContainers(
+      service.name,
+      created.map(({ id }) => id),
+      hasOwnAddress,
+    );
+    const needsCompose = isStartedByCompose(project.config, project.getService(name));
+    const foreground = ['--no-recreate', '--no-log-prefix', `--exit-code-from=${name}`, `--scale=${name}=1`];
+    const viaCompose = needsCompose && created[0] ? project.prepareUp(created[0].target, foreground) : null;
+    return {
+      hasOwnAddress,
+      start(instance) {
+        const { id } = assertDefined(created[instance - 1], 'the container of an instance');
+        const words = viaCompose !== null && project.isUnchanged ? viaCompose : ['start', '--attach', id];
+        return runContainer({ docker, clock: runtime.clock, id, stopTimeoutMs: service.stopTimeoutMs, words });
+      },
+    };
+  }
+
+  async #startDependencies(start: Start, name: string): Promise<void> {
+    const { project } = start;
+    const dependencies = Object.entries(project.getService(name).depends_on).filter(
+      ([each]) => !project.roles.replaced.has(each) && each in project.config.services,
+    );
+    const starts = dependencies.map(async ([dependency, { condition, required }]) => {
+      try {
+        await this.#startDependency(start, dependency, condition);
+        await this.#awaitCondition(start, dependency, condition);
+      } catch (error) {
+        if (required !== false || start.signal.aborted) throw error;
+        start.print('note', `Continuing without an optional dependency. ${errorMessage(error)}`);
+      }
+    });
+    // None may still be in progress when the cluster closes, or its container would never be stopped.
+    await Promise.allSettled(starts);
+    await Promise.all(starts);
+  }
+
+  async #startDependency(start: Start, name: string, condition: string): Promise<void> {
+    const { peers, batch, signal } = start;
+    const peer = peers.find(name);
+    start.showProgress(`Starting ${name}`);
+    if (peer !== undefined) {
+      const isDone = peer.state === 'finished' && condition === 'service_completed_successfully';
+      // The peer's start has its own requests to stop, so this service must not wait for it after one of its own.
+      if (!isDone && !isServiceActive(peer)) void peers.start(peer.name).catch(() => undefined);
+      return;
+    }
+    for (;;) {
+      const shared =
+        batch.dependencies.get(name) ??
+        this.#startUndeclared(start, name).catch((error: unknown) => {
+          if (signal.aborted) batch.dependencies.delete(name);
+          throw error;
+        });
+      batch.dependencies.set(name, shared);
+      try {
+        return await shared;
+      } catch (error) {
+        // If the service that began this start was stopped meanwhile, the next one takes over.
+        if (signal.aborted || batch.dependencies.get(name) === shared) throw error;
+      }
+    }
+  }
+
+  async #startUndeclared(start: Start, name: string): Promise<void> {
+    const { project } = start;
+    await this.#startDependencies(start, name);
+    await this.#queue(async () => {
+      const existing = await this.#list(project, name);
+      if (existing.length > 0 && existing.every(({ State }) => State.Running)) return;
+      // A dependency that does not use the cluster stays as the user's files describe it, so that the user's own `up` keeps its container.
+      const target = {
+        service: name,
+        hosts: mayUseCluster(project, name) ? await this.#openRoutes(start, name) : new Map(),
+      };
+      // Without the present number, Compose would remove the containers that the user has added with `--scale`.
+      const options = ['--no-recreate', ...(existing.length > 0 ? [`--scale=${name}=${existing.length}`] : [])];
+      if (existing.length === 0) await project.up(target, ['--no-start', ...options], start);
+      for (const { Id, State, Config } of await this.#list(project, name))
+        if (!State.Running)
+          this.#cleanup.addContainer(Id, {
+            kind: 'dependency',
+            stopSeconds: Config.StopTimeout || dependencyStopSeconds,
+          });
+      await project.up(target, ['--detach', ...options], start);
+      start.print('note', `Started its dependency ${name}, which is stopped with the cluster.`);
+    });
+  }
+
+  /** It has no deadline, like Compose: a health check gives up by itself, and a stop ends the wait. */
+  async #awaitCondition(start: Start, name: string, condition: string): Promise<void> {
+    const { clock } = this.#options.runtime;
+    start.showProgress(`Waiting until ${name} ${describeCondition(condition)}`);
+    for (; ; await pause(clock, pollMs)) {
+      start.signal.throwIfAborted();
+      const containers = await this.#list(start.project, name);
+      const peer = start.peers.find(name);
+      if (peer?.state === 'starting' || peer?.state === 'stopping') continue;
+      if (peer !== undefined && peer.state !== 'finished' && (hasGivenUp(peer) || peer.state === 'stopped'))
+        throw notStarted(`Its dependency ${peer.name} is not running. Start that service first.`);
+      const state = judgeDependency(condition, containers, peer !== undefined && isServiceActive(peer));
+      if (state.kind === 'failed') throw notStarted(`Its dependency ${name} ${state.reason}.`);
+      if (state.kind === 'met') return;
+    }
+  }
+}
