@@ -51,6 +51,7 @@ export const campaigns = {
   clients: { file: 'tests/campaigns/compatibility/run.ts', summary: "third-party clients and Kafka's own tools" },
   clone: { file: 'tests/campaigns/clone/run.ts', summary: 'masked clones of Apache Kafka' },
   conformance: { file: 'tests/conformance/run.ts', summary: 'codecs and logs against bytes that Kafka wrote' },
+  compose: { file: 'tests/campaigns/compose/run.ts', summary: 'services in containers, on a real engine' },
   connect: { file: 'tests/campaigns/connect/run.ts', summary: 'the Connectors screen against Kafka Connect workers' },
   differ: {
     file: 'tests/campaigns/compatibility/answers/run.ts',
