@@ -84,6 +84,7 @@ test.each<[string, Partial<DeclaredService>, Partial<DeclaredServiceView>]>([
   ['Stopped python3 payments.py', {}, {}],
   ['Runs during a drill', { isTraffic: true }, {}],
   ['Finished', { state: 'finished' }, {}],
+  ['Pulling an image', { state: 'starting', container: { progress: 'Pulling an image', lacksAddress: false } }, {}],
   ['Has not connected 127.0.0.1:21000', running, {}],
   ['Connected 2 instances', { ...running, instances: 2, crashes: 1, lastExit }, { hasConnected: true }],
   ['Exited 2 times', { ...running, startedWallMs: 59_500, crashes: 2, lastExit }, {}],
@@ -103,6 +104,13 @@ test.each<[string, string, Partial<DeclaredService>]>([
   await screen.findByText('Traceback');
   expect(screen.getByRole('region', { name: 'Headline' }).textContent).toContain(headline);
   expect(screen.getByRole('region', { name: 'Selected service' }).textContent).toContain(fact);
+});
+
+test('a container without its own address names the setting that gives it one', async () => {
+  const { user } = renderDeclared({ ...running, container: { progress: null, lacksAddress: true } });
+  await screen.findByRole('region', { name: 'Map of services' });
+  await user.click(await findCard(/^payments Has not connected/));
+  expect((await screen.findByRole('region', { name: 'Selected service' })).textContent).toContain('env: { KAFKA');
 });
 
 test('a crash is searched for its record before the group is judged to be stuck', async () => {

@@ -1,6 +1,6 @@
 // Builds the file that is merged over the user's Compose files. This module does no I/O.
 
-import { findNetworkOwner, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
+import { findNetworkOwner, isolateNames, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
 import { ownerLabel } from './docker.ts';
 
 /** The changes to the one service whose container is about to be created. */
@@ -43,12 +43,11 @@ export function buildOverride(facts: OverrideFacts): string {
       ...(name === target.service ? changeTarget(service, target) : []),
     ]);
   });
-  // A project's name does not isolate a volume or a network that has a name of its own.
   const rename = (kind: 'volumes' | 'networks'): string[] =>
     nest(
       kind,
-      Object.entries(config[kind]).flatMap(([key, { external }]) =>
-        isTemporary && !external ? set(key, { name: `${config.name}_${key}` }) : [],
+      Object.entries(isolateNames(config)[kind]).flatMap(([key, { external, name }]) =>
+        isTemporary && !external ? set(key, { name }) : [],
       ),
     );
   const lines = [...nest('services', services), ...rename('volumes'), ...rename('networks')];

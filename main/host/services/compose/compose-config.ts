@@ -56,6 +56,18 @@ export const composeConfigSchema = v.looseObject({
 export type ComposeConfig = v.InferOutput<typeof composeConfigSchema>;
 export type ServiceConfig = v.InferOutput<typeof serviceSchema>;
 
+/** A project's name does not isolate a volume or a network that has a name of its own, so a temporary project renames them. */
+export function isolateNames(config: ComposeConfig): ComposeConfig {
+  const rename = (resources: ComposeConfig['volumes']): ComposeConfig['volumes'] =>
+    Object.fromEntries(
+      Object.entries(resources).map(([key, each]) => [
+        key,
+        each.external ? each : { ...each, name: `${config.name}_${key}` },
+      ]),
+    );
+  return { ...config, volumes: rename(config.volumes), networks: rename(config.networks) };
+}
+
 /** Returns the services and everything that they depend on, except for the services that Highwater replaces. */
 export function listNeeded(
   config: ComposeConfig,

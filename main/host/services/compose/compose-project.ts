@@ -7,7 +7,7 @@ import { findComposeRoles, type ComposeRoles } from '../../../project/convert/co
 import type { Docker } from '../../../runtime/docker.ts';
 import type { Runtime } from '../../../runtime/runtime.ts';
 import { buildOverride, type OverrideTarget } from './build-override.ts';
-import { composeConfigSchema, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
+import { composeConfigSchema, isolateNames, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
 import { digestComposeFiles } from './compose-files.ts';
 import { notStarted, parseOutput } from './docker.ts';
 
@@ -71,7 +71,9 @@ export class ComposeProject {
     if (!isRelayed && engine.SecurityOptions.includes('name=rootless'))
       throw notStarted('The container engine is rootless, so its containers cannot reach the cluster on this machine.');
     const output = await docker.query([...listOptions(files, temporaryName), 'config', '--format', 'json']);
-    return new ComposeProject(options, { files, digest, config: parseOutput(composeConfigSchema, output), isRelayed });
+    const written = parseOutput(composeConfigSchema, output);
+    const config = temporaryName === null ? written : isolateNames(written);
+    return new ComposeProject(options, { files, digest, config, isRelayed });
   }
 
   getService(name: string): ServiceConfig {

@@ -353,6 +353,9 @@ describe('the user’s containers', () => {
     engine.networks.add('shop_default');
     await start();
     await world.runUntil(() => engine.running.length === 5);
+    expect(engine.commands.filter((each) => each.startsWith('network inspect'))).toEqual([
+      expect.stringMatching(/ highwater-\w+_default$/),
+    ]);
     await close();
     expect(engine.containers).toEqual(own);
     expect(engine.running).toHaveLength(3);

@@ -287,7 +287,6 @@ export class ContainerSite {
   /** It has no deadline, like Compose: a health check gives up by itself, and a stop ends the wait. */
   async #awaitCondition(start: Start, name: string, condition: string): Promise<void> {
     const { clock } = this.#options.runtime;
-    start.showProgress(`Waiting until ${name} ${describeCondition(condition)}`);
     for (; ; await pause(clock, pollMs)) {
       start.signal.throwIfAborted();
       const containers = await this.#list(start.project, name);
@@ -298,6 +297,7 @@ export class ContainerSite {
       const state = judgeDependency(condition, containers, peer !== undefined && isServiceActive(peer));
       if (state.kind === 'failed') throw notStarted(`Its dependency ${name} ${state.reason}.`);
       if (state.kind === 'met') return;
+      start.showProgress(`Waiting until ${name} ${describeCondition(condition)}`);
     }
   }
 }

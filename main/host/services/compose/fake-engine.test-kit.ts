@@ -9,6 +9,7 @@ import type { Runtime } from '../../../runtime/runtime.ts';
 import { notStarted, projectLabel, projectOf, serviceOf, type Container } from './docker.ts';
 
 type Settings = { labels?: Record<string, string>; environment?: Record<string, string>; extra_hosts?: string[] };
+type Override = { services: Record<string, Settings | undefined>; networks?: { default: { name: string } } };
 export type FakeContainer = Container & { readonly settings: Settings; detach?: (code: number) => void };
 
 export class FakeEngine implements Docker {
@@ -85,7 +86,7 @@ export class FakeEngine implements Docker {
     const named = this.containers.filter(({ Id }) => words.includes(Id));
     const project = /project(?:-name)?=(\S+)/.exec(line)?.[1];
     if (line.startsWith('compose version')) return this.version;
-    if (line.startsWith('compose')) return JSON.stringify({ ...this.#config, ...(project && this.#rename(project)) });
+    if (line.startsWith('compose')) return JSON.stringify({ ...this.#config, ...(project && { name: project }) });
     if (line.startsWith('info')) return JSON.stringify({ OperatingSystem: this.operatingSystem });
     if (line.startsWith('container inspect')) return JSON.stringify(named);
     if (line.startsWith('network ls'))
@@ -127,8 +128,6 @@ export class FakeEngine implements Docker {
     };
   }
 
-  #rename = (name: string) => ({ name, networks: { default: { name: `${name}_default` } } });
-
   #select(project: string, service: string): FakeContainer[] {
     return this.containers.filter((each) => projectOf(each) === project && serviceOf(each) === service);
   }
@@ -149,11 +148,11 @@ export class FakeEngine implements Docker {
         .at(-1);
     const project = assertDefined(findOption('project-name'), 'the project');
     const text = new TextDecoder().decode(this.#runtime.disk.readFile(findOption('file') ?? ''));
-    const override = parse(text, { logLevel: 'silent' }) as { services: Record<string, Settings | undefined> };
+    const override = parse(text, { logLevel: 'silent' }) as Override;
     const scale = Number(findOption('scale') ?? 1);
     const removed = this.#select(project, service).slice(words.includes('--no-recreate') ? scale : 0);
     this.containers = this.containers.filter((each) => !removed.includes(each));
-    this.networks.add(`${project}_default`);
+    this.networks.add(override.networks?.default.name ?? `${project}_default`);
     while (this.#select(project, service).length < scale) this.add(project, service, false, override.services[service]);
     if (words.includes('--detach'))
       for (const { State } of this.#select(project, service))
