@@ -2,6 +2,7 @@
 
 const backslash = 0x5c;
 const blockBytes = 16;
+const wordBytes = 4;
 
 /**
  * Returns the position of the first byte in `[from, to)` that is a control character, a backslash or outside ASCII, or
@@ -12,11 +13,37 @@ export function findSpecialByte(view: DataView, from: number, to: number): numbe
   while (at + blockBytes <= to && isPlainBlock(view, at)) at += blockBytes;
   // The last block may overlap the one before it.
   if (at + blockBytes > to && to - from >= blockBytes && isPlainBlock(view, to - blockBytes)) return to;
+  while (at + wordBytes <= to && isPlainWord(view, at)) at += wordBytes;
+  if (at + wordBytes > to && to - from >= wordBytes && isPlainWord(view, to - wordBytes)) return to;
   for (; at < to; at++) {
     const byte = view.getUint8(at);
     if (byte < 0x20 || byte >= 0x80 || byte === backslash) return at;
   }
   return to;
+}
+
+function isPlainWord(view: DataView, at: number): boolean {
+  return (flagSpecialBytes(view.getInt32(at, true)) & 0x80808080) === 0;
+}
+
+/** Whether the four bytes of a word can be copied into a JSON string as they are: none is special or a quote. */
+export function isPlainJsonWord(word: number): boolean {
+  return ((flagSpecialBytes(word) | ((word ^ 0x22222222) - 0x01010101)) & 0x80808080) === 0;
+}
+
+/** Returns the length of the UTF-8 sequence of several bytes at `at`, or 0 if it is invalid or passes `to` (RFC 3629). */
+export function measureUtf8Sequence(view: DataView, at: number, to: number): number {
+  const first = view.getUint8(at);
+  const length = Math.clz32(~first << 24);
+  if (first < 0xc2 || first > 0xf4 || at + length > to) return 0;
+  let codePoint = first & (0x7f >> length);
+  for (let next = at + 1; next < at + length; next++) {
+    const byte = view.getUint8(next);
+    if ((byte & 0xc0) !== 0x80) return 0;
+    codePoint = (codePoint << 6) | (byte & 0x3f);
+  }
+  if (length === 3) return codePoint >= 0x800 && (codePoint < 0xd800 || codePoint > 0xdfff) ? length : 0;
+  return length === 2 || (codePoint >= 0x10000 && codePoint <= 0x10ffff) ? length : 0;
 }
 
 function isPlainBlock(view: DataView, at: number): boolean {

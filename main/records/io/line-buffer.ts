@@ -1,35 +1,36 @@
 // A growing buffer for lines of output, which is filled mostly with bytes from record batches. The module does no I/O.
 
+import { bytesPerCodeUnitMax, JsonSink } from '../../serde/schemas/json-sink.ts';
 import type { RecordCursor } from '../../wire/records/record.ts';
 
-const initialBytes = 65_536;
-/** UTF-8 needs at most this many bytes for one UTF-16 code unit. */
-const bytesPerCodeUnitMax = 3;
+export class LineBuffer extends JsonSink {
+  #buffer: Buffer = Buffer.alloc(0);
 
-export class LineBuffer {
-  /** The number of bytes written so far. Set it to zero to reuse the buffer. */
-  length = 0;
-  #bytes = Buffer.allocUnsafeSlow(initialBytes);
+  /** The same memory as `bytes`, with the methods of a Buffer. */
+  get #bytes(): Buffer {
+    if (this.#buffer.length !== this.bytes.length) this.#buffer = Buffer.from(this.bytes.buffer);
+    return this.#buffer;
+  }
 
-  writeByte(byte: number): void {
-    this.#reserve(1);
-    this.#bytes[this.length++] = byte;
+  /** Returns all that was written. `latin1` gives a byte string. */
+  override toString(encoding: 'utf8' | 'latin1' = 'utf8'): string {
+    return this.#bytes.toString(encoding, 0, this.length);
   }
 
   /** Writes a string that has one character per byte. */
   writeByteString(text: string): void {
-    this.#reserve(text.length);
+    this.reserve(text.length);
     this.length += this.#bytes.write(text, this.length, text.length, 'latin1');
   }
 
   writeText(text: string): void {
-    this.#reserve(text.length * bytesPerCodeUnitMax);
+    this.reserve(text.length * bytesPerCodeUnitMax);
     this.length += this.#bytes.write(text, this.length);
   }
 
   writeBytes(bytes: Uint8Array): void {
-    this.#reserve(bytes.length);
-    this.#bytes.set(bytes, this.length);
+    this.reserve(bytes.length);
+    this.bytes.set(bytes, this.length);
     this.length += bytes.length;
   }
 
@@ -53,12 +54,5 @@ export class LineBuffer {
     }
     this.#bytes.copy(gathered, written, from, to);
     return gathered;
-  }
-
-  #reserve(bytes: number): void {
-    if (this.length + bytes <= this.#bytes.length) return;
-    const grown = Buffer.allocUnsafeSlow(Math.max(2 * this.#bytes.length, this.length + bytes));
-    this.#bytes.copy(grown, 0, 0, this.length);
-    this.#bytes = grown;
   }
 }

@@ -16,6 +16,7 @@ import {
 import { type Decoder, resolveDecoderChoice, isRawContentDecoder } from '../../serde/decoders/schema-decoders.ts';
 import { printWithProtoDefaults } from '../../serde/schemas/value-json.ts';
 import type { RecordCursor, StoredRecord } from '../../wire/records/record.ts';
+import { InPlaceDecoder } from './in-place-decoder.ts';
 import { decodeInternalRecord } from './internal-records.ts';
 
 /**
@@ -63,6 +64,7 @@ export function mayUseSchema(cursor: RecordCursor): boolean {
 }
 
 export class RecordDecoder {
+  readonly inPlace: Readonly<Record<RecordPart, InPlaceDecoder>>;
   readonly #topic: string;
   readonly #isInternalTopic: boolean;
   readonly #decoders: Readonly<Record<RecordPart, Decoder>>;
@@ -76,6 +78,10 @@ export class RecordDecoder {
       value: resolveDecoderChoice(choices?.value ?? autoDecoderChoice),
     };
     this.#schemas = schemas;
+    this.inPlace = {
+      key: new InPlaceDecoder('key', this.keepsText ? schemas.key.known : new Map()),
+      value: new InPlaceDecoder('value', this.keepsTextValues ? schemas.value.known : new Map()),
+    };
   }
 
   /** Whether the record's key and value schemas have been looked up. Decode a record only when this is true. */

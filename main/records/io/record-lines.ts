@@ -1,11 +1,11 @@
-// Collects the lines of one `messages.lines` response. Plain text is written straight from its batch, because decoding
-// each record would cost several times as much as fetching it. The module does no I/O.
+// Collects the lines of one `messages.lines` response. Plain text and values with a schema are written straight from
+// their batch, because an object for each record would cost several times as much as fetching it. The module does no I/O.
 
 import type { RecordEndpointOutputs, PartitionOffset } from '../../contract/endpoints/records.ts';
 import { mergeDecodeFailureCounts, type DecodeFailureCount, type LineCounts } from '../../contract/undecoded.ts';
 import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts';
 import { findSpecialByte } from '../../core/encoding/byte-scan.ts';
-import { formatTextRecordAsJson, isUncommitted, type TextHeader } from '../../serde/records/record-text.ts';
+import { formatTextRecordAsJson, isUncommitted, type TextHeader, type TextPart } from '../../serde/records/record-text.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { type BatchCursor, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 import {
@@ -16,7 +16,8 @@ import {
   type LineOptions,
   type RecordForLine,
 } from './decoded-lines.ts';
-import type { LineBuffer } from './line-buffer.ts';
+import type { InPlaceDecoder } from './in-place-decoder.ts';
+import { LineBuffer } from './line-buffer.ts';
 import { mayUseSchema, type RecordDecoder } from './record-decoder.ts';
 import type { RecordViewContext } from './record-view.ts';
 
@@ -49,6 +50,8 @@ export class RecordLines {
   readonly #countMax: number | null;
   readonly #decoder: RecordDecoder;
   readonly #buffer: LineBuffer;
+  /** Holds the JSON of one key or value, while its line is put together. */
+  readonly #partBuffer = new LineBuffer();
   readonly #runs: LineRun[] = [];
   /** The run that the next line may join. */
   #openRun: LineRun | null = null;
@@ -145,7 +148,7 @@ export class RecordLines {
     return run;
   }
 
-  /** Writes a line without its line feed. Returns false, and writes nothing, if the record must be decoded. */
+  /** Writes a line without its line feed. Returns false, and writes nothing, if the record needs `RecordDecoder`. */
   #writePlainLine({ partition, transaction }: RecordViewContext, batch: RecordBatch, cursor: RecordCursor): boolean {
     const { format } = this.#options;
     if (format === 'json') {
@@ -154,16 +157,29 @@ export class RecordLines {
       const position = { partition, offset, timestamp, timestampType: batch.timestampType, transaction };
       const line = formatTextRecordAsJson(
         position,
-        cursor.keyByteString(),
-        cursor.valueByteString(),
+        this.#decodePart(cursor, this.#decoder.inPlace.key) ?? cursor.keyByteString(),
+        this.#decodePart(cursor, this.#decoder.inPlace.value) ?? cursor.valueByteString(),
         headersOf(cursor),
       );
       if (line !== null) this.#buffer.writeByteString(line);
       return line !== null;
     }
+    const decoder = this.#decoder.inPlace.value;
+    const schema = format === 'values' ? decoder.findSchema(cursor) : null;
+    if (schema !== null) return decoder.writeJson(schema, cursor, this.#buffer, 'exact');
     const isPlain = format === 'raw' || (format === 'values' && !mayUseSchema(cursor) && hasTextValue(cursor));
     if (isPlain) this.#buffer.writeValue(cursor);
     return isPlain;
+  }
+
+  /** Returns a key or value together with its JSON, or null if it has no schema with which it can be decoded in place. */
+  #decodePart(cursor: RecordCursor, decoder: InPlaceDecoder): TextPart {
+    const schema = decoder.findSchema(cursor);
+    this.#partBuffer.length = 0;
+    if (schema === null || !decoder.writeJson(schema, cursor, this.#partBuffer, 'exact')) return null;
+    const from = decoder.startOf(cursor);
+    const base64 = cursor.recordBytes.toString('base64', from, from + decoder.lengthOf(cursor));
+    return { base64, decoded: this.#partBuffer.toString('latin1') };
   }
 
   /** Returns the result of decoding if the response must report it, and null otherwise. */

@@ -63,7 +63,15 @@ export class SearchableRecord implements FilterVariables {
 
   /** Whether the schemas that the record refers to have been looked up. */
   get isReady(): boolean {
-    return !this.#mayUseSchema || this.#decoder.isReady(this.#record);
+    return !this.#mayUseSchema || this.#hasInPlaceSchemas || this.#decoder.isReady(this.#record);
+  }
+
+  /** Whether the value has a known schema, and the key has one too or refers to none. */
+  get #hasInPlaceSchemas(): boolean {
+    const cursor = this.#cursor;
+    const { key, value } = this.#decoder.inPlace;
+    if (cursor === null || value.findSchema(cursor) === null) return false;
+    return cursor.keyLength <= 0 || cursor.recordBytes[cursor.keyAt] !== 0 || key.findSchema(cursor) !== null;
   }
 
   get key(): unknown {
@@ -71,7 +79,13 @@ export class SearchableRecord implements FilterVariables {
   }
 
   get value(): unknown {
-    return (this.#value ??= valueOf(this.#read('value')));
+    return (this.#value ??= this.#readValueInPlace() ?? valueOf(this.#read('value')));
+  }
+
+  #readValueInPlace(): unknown {
+    const decoder = this.#decoder.inPlace.value;
+    const schema = this.#cursor && decoder.findSchema(this.#cursor);
+    return this.#cursor === null || schema === null || schema === 'json' ? null : decoder.readTree(schema, this.#cursor);
   }
 
   /** Returns a member of the value. If the value is compact JSON, only that member is parsed. */
@@ -83,9 +97,12 @@ export class SearchableRecord implements FilterVariables {
     return parsed === undefined ? selectMember(this.value, name) : parsed;
   }
 
-  /** Returns the value as a byte string, or null if it may need a decoder other than the one for text. */
+  /** Returns the value's text as a byte string, or null if it may need a decoder other than the one for text or JSON. */
   #textValue(): string | null {
     if (this.#cursor === null || !this.#decoder.keepsTextValues) return null;
+    const decoder = this.#decoder.inPlace.value;
+    const schema = decoder.findSchema(this.#cursor);
+    if (schema !== null) return schema === 'json' ? decoder.payloadOf(this.#cursor) : null;
     return this.#mayUseSchema && this.#decoder.usesSchema(this.#record) ? null : this.#cursor.valueByteString();
   }
 

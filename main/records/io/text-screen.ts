@@ -4,11 +4,14 @@
 // A record is ruled out if its bytes do not contain the text, and its key, value and headers are readable text in which
 // no character can hide a match. The characters that could do so are JSON escapes and those outside ASCII, because the
 // search resolves and folds them. Such a character is inert if its folded form shares nothing with the wanted text and
-// does not combine with the character before it. No match can then include it.
+// does not combine with the character before it. No match can then include it. A key or value with a registry schema is
+// left to schema-screen.ts.
 
-import { isUtf8 } from 'node:buffer';
-import { findSpecialByte } from '../../core/encoding/byte-scan.ts';
+import { findSpecialByte, measureUtf8Sequence } from '../../core/encoding/byte-scan.ts';
 import type { RecordCursor } from '../../wire/records/record.ts';
+import type { InPlaceDecoder } from './in-place-decoder.ts';
+import type { RecordDecoder } from './record-decoder.ts';
+import { type InertTextChecks, SchemaScreen } from './schema-screen.ts';
 import { foldText, resolveEscapeAtStart } from './text-search.ts';
 
 /** The number of bytes that are searched at once. A string of this size is cheap to collect. */
@@ -26,7 +29,9 @@ const combinesBackwards = /^(?:[\p{M}\u1160-\u11ff\p{Cs}]|(?=\p{L})[\u{10000}-\u
  */
 const combinesToAscii = /^[\u0307\p{Cs}]/u;
 
-export class TextScreen {
+export class TextScreen implements InertTextChecks {
+  readonly #decoders: RecordDecoder['inPlace'];
+  readonly #schemaScreen: SchemaScreen;
   readonly #wanted: string;
   readonly #combiningPattern: RegExp;
   readonly #inertByCodePoint = new Map<number, boolean>();
@@ -38,7 +43,9 @@ export class TextScreen {
   #foundAt = -1;
 
   /** `wanted` must be the result of `foldText`. The keys and values must use the decoder `auto`. */
-  constructor(wanted: string) {
+  constructor(wanted: string, decoder: RecordDecoder) {
+    this.#decoders = decoder.inPlace;
+    this.#schemaScreen = new SchemaScreen(wanted, this);
     this.#wanted = wanted;
     this.#combiningPattern = /^[\0-\x7f]*$/.test(wanted) ? combinesToAscii : combinesBackwards;
   }
@@ -46,15 +53,23 @@ export class TextScreen {
   /** The records of one cursor must be passed in order. */
   rulesOut(cursor: RecordCursor): boolean {
     if (this.#mayOccurIn(cursor)) return false;
-    if (!this.#isInertText(cursor, cursor.valueAt, cursor.valueLength)) return false;
-    if (!this.#isInertText(cursor, cursor.keyAt, cursor.keyLength)) return false;
-    return cursor.headerCount === 0 || this.#hasInertHeaders(cursor);
+    if (cursor.headerCount > 0 && !this.#hasInertHeaders(cursor)) return false;
+    const { key, value } = this.#decoders;
+    return (
+      this.#rulesOutPart(cursor, cursor.keyAt, cursor.keyLength, key) &&
+      this.#rulesOutPart(cursor, cursor.valueAt, cursor.valueLength, value)
+    );
+  }
+
+  #rulesOutPart(cursor: RecordCursor, from: number, length: number, decoder: InPlaceDecoder): boolean {
+    const isFramed = length > 0 && cursor.recordBytes[from] === 0;
+    return isFramed ? this.#schemaScreen.rulesOut(cursor, decoder) : this.isInertText(cursor, from, length);
   }
 
   #hasInertHeaders(cursor: RecordCursor): boolean {
     return cursor.everyHeader(
       (nameAt, nameLength, valueAt, valueLength) =>
-        this.#isInertText(cursor, nameAt, nameLength) && this.#isInertText(cursor, valueAt, valueLength),
+        this.isInertText(cursor, nameAt, nameLength) && this.isInertText(cursor, valueAt, valueLength),
     );
   }
 
@@ -73,26 +88,31 @@ export class TextScreen {
   }
 
   /** A negative `length` means null. */
-  #isInertText(cursor: RecordCursor, from: number, length: number): boolean {
+  isInertText(cursor: RecordCursor, from: number, length: number): boolean {
     if (length <= 0) return true;
     const to = from + length;
     const at = findSpecialByte(cursor.recordView, from, to);
-    return at === to || this.#hasOnlyInertSpecials(cursor, at, to);
+    return at === to || this.#hasOnlyInertSpecials(cursor, at, to, true);
   }
 
-  #hasOnlyInertSpecials({ recordBytes: bytes, recordView: view }: RecordCursor, from: number, to: number): boolean {
-    let isValidated = false;
+  isInertString(cursor: RecordCursor, from: number, length: number): boolean {
+    const to = from + length;
+    const at = findSpecialByte(cursor.recordView, from, to);
+    return at === to || this.#hasOnlyInertSpecials(cursor, at, to, false);
+  }
+
+  #hasOnlyInertSpecials({ recordBytes: bytes, recordView: view }: RecordCursor, from: number, to: number, isText: boolean): boolean {
     for (let at = from; at < to; at = findSpecialByte(view, at, to)) {
       const byte = view.getUint8(at);
       if (byte < 0x80) {
+        if (!isText) return false;
         const isWhitespace = byte >= 0x09 && byte <= 0x0d;
         if (byte === backslash ? !this.#isInertEscape(bytes, at, to) : !isWhitespace) return false;
         at += 1;
         continue;
       }
-      isValidated ||= isUtf8(bytes.subarray(at, to));
-      if (!isValidated) return false;
-      const length = Math.clz32(~byte << 24);
+      const length = measureUtf8Sequence(view, at, to);
+      if (length === 0) return false;
       let codePoint = byte & (0x7f >> length);
       for (let next = 1; next < length; next++) codePoint = (codePoint << 6) | (view.getUint8(at + next) & 0x3f);
       if (!this.#isInert(codePoint)) return false;

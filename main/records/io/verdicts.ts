@@ -82,7 +82,7 @@ export async function matchRecords(request: MatchRequest, nowMs: () => number): 
     request.expression.trim() === '' ? new Map<string, RecordFilter>() : compileFilterPaths(request.expression);
   const filterPaths: Record<string, boolean> = {};
   const wanted = foldText(request.text);
-  const screen = wanted !== '' && decoder.keepsText ? new TextScreen(wanted) : null;
+  const screen = wanted !== '' && decoder.keepsText ? new TextScreen(wanted, decoder) : null;
   const toResult = (missing: MissingSchemas | null): MatchResult => ({ verdicts, examined, filterPaths, missing });
   for (const piece of pieces) {
     const { partition, fromOffset } = piece;

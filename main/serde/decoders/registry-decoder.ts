@@ -4,6 +4,7 @@
 import { encodeHex } from '../../core/encoding/bytes.ts';
 import { decodeAs, type DecodeResult, confluentFramingBytes } from './decoders.ts';
 import { guessWindowedKey } from './format-decoders.ts';
+import type { PayloadReader } from './payload-reader.ts';
 import { type Decoder, resolveDecoderChoice } from './schema-decoders.ts';
 import { type RecordPart, addFramingFromSchemaHeader } from './schema-reference.ts';
 
@@ -35,7 +36,7 @@ export type FramedKeyOrValue = {
   readonly header: Uint8Array | null;
 };
 
-const longBytes = 8;
+export const longBytes = 8;
 const compiledMax = 200;
 
 /**
@@ -88,6 +89,16 @@ export function decodeWithSchema(schema: RegisteredSchema & { readonly id: numbe
     subject: schema.subject,
     note: `${schema.subject} version ${schema.version}, schema id ${schema.id}`,
   });
+}
+
+/** Returns the reader for the payloads of an Avro or Protobuf schema, or null if the schema has none. */
+export function findPayloadReader(schema: RegisteredSchema): PayloadReader | null {
+  try {
+    return compile(schema).payloadReader ?? null;
+  } catch {
+    // `decodeWithSchema` meets the same error, and its callers report it for each record.
+    return null;
+  }
 }
 
 /** Whether the subject is named after the topic, as TopicNameStrategy and TopicRecordNameStrategy do. */

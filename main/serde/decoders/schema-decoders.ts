@@ -12,7 +12,8 @@ import {
   schemaIdOf,
 } from './decoders.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
-import { createAvroReader, createAvroReaderForAmbiguousUnions } from '../schemas/avro/avro-reader.ts';
+import { planAvroReading } from '../schemas/avro/avro-plan.ts';
+import { readAvroValue } from '../schemas/avro/avro-reader.ts';
 import { addLengthPrefix } from '../schemas/avro/raw-bytes.ts';
 import { ByteReader, SchemaDecodeError } from '../schemas/byte-reader.ts';
 import { InvalidSchema, withSchemaStackOverflowGuard } from '../schemas/invalid-schema.ts';
@@ -20,9 +21,11 @@ import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
 import { ProtoMessageTypes } from '../schemas/protobuf/message-types.ts';
 import { decodeProtobufWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
+import { treeSink } from '../schemas/value-sink.ts';
 import { decodeOrFallBackToHex, type DecodedValue } from './decoded-value.ts';
 import { decodeAutomatically, decodeAwsGluePayload, schemalessFormatDecoders } from './format-decoders.ts';
 import { listAwsGlueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
+import { createAvroPayloadReader, createProtoPayloadReader, type PayloadReader, type TextForm } from './payload-reader.ts';
 
 /** A schema for decoding and encoding messages, usually one that the user pasted or loaded. */
 export type SavedSchema = {
@@ -46,7 +49,11 @@ export type Decoder = {
   readonly label: string;
   /** `isCut` means that the bytes are a truncated prefix of the value. */
   decode(bytes: Uint8Array, isCut?: boolean): DecodeResult;
+  /** Set for a usable Avro or Protobuf schema. */
+  readonly payloadReader?: PayloadReader | undefined;
 };
+
+type SchemaReaders = { readonly read: (bytes: Uint8Array) => DecodedValue } & Pick<Decoder, 'payloadReader'>;
 
 const schemaPrefix = 'schema:';
 export const savedSchemaKindLabels = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON Schema' } as const;
@@ -123,44 +130,43 @@ function decoderOfSchema(schema: SavedSchema): Decoder {
   const decoder: Decoder = {
     id: `${schemaPrefix}${schema.name}`,
     label: `${schema.name} (${savedSchemaKindLabels[schema.kind]})`,
-    decode: readerOf(schema),
+    ...readerOf(schema),
   };
   decoderCache.set(schema, decoder);
   return decoder;
 }
 
-function readerOf(schema: SavedSchema): Decoder['decode'] {
+function readerOf(schema: SavedSchema): Pick<Decoder, 'decode' | 'payloadReader'> {
   if (schema.kind === 'json') {
-    return (bytes, isCut) => (hasGlueFraming(bytes) ? decodeAwsGluePayload(bytes) : decodeAs(bytes, 'json', isCut));
+    return { decode: (bytes, isCut) => (hasGlueFraming(bytes) ? decodeAwsGluePayload(bytes) : decodeAs(bytes, 'json', isCut)) };
   }
   try {
-    const read = schema.kind === 'avro' ? framedAvroReader(schema) : protobufReader(schema);
-    return (bytes, isCut) => decodeOrFallBackToHex(bytes, isCut, () => read(bytes));
+    const { read, payloadReader } = schema.kind === 'avro' ? framedAvroReader(schema) : protobufReader(schema);
+    return { decode: (bytes, isCut) => decodeOrFallBackToHex(bytes, isCut, () => read(bytes)), payloadReader };
   } catch (error) {
     if (!(error instanceof InvalidSchema)) throw error;
     const problem = `the schema ${schema.name} can’t be used: ${error.message}`;
-    return (bytes) => ({ text: encodeHex(bytes), kind: 'hex', problem });
+    return { decode: (bytes) => ({ text: encodeHex(bytes), kind: 'hex', problem }) };
   }
 }
 
-function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Array) => DecodedValue {
+function framedAvroReader({ text, isMainFirst }: SavedSchema): SchemaReaders {
   const type = parseAvroDocument(text);
-  const [read, readTyped, readExact] = withSchemaStackOverflowGuard(
-    () =>
-      [
-        createAvroReader(type),
-        createAvroReaderForAmbiguousUnions(type),
-        createAvroReaderForAmbiguousUnions(type, 'needed'),
-      ] as const,
-  );
+  const plans = withSchemaStackOverflowGuard(() => ({
+    plain: planAvroReading(type, 'none'),
+    typed: planAvroReading(type, 'alike'),
+    exact: planAvroReading(type, 'needed'),
+  }));
+  const readAs = (form: TextForm, bytes: Uint8Array, from: number): unknown =>
+    readAvroValue(plans[form], new ByteReader(bytes, from), treeSink);
   const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
-    value: read(bytes, from),
+    value: readAs('plain', bytes, from),
     format: 'Avro',
     note,
-    ...(readTyped === null ? {} : { typed: () => readTyped(bytes, from) }),
-    ...(readExact === null ? {} : { exact: () => readExact(bytes, from) }),
+    ...(plans.typed.hasNamed && { typed: () => readAs('typed', bytes, from) }),
+    ...(plans.exact.hasNamed && { exact: () => readAs('exact', bytes, from) }),
   });
-  return (bytes) => {
+  const read = (bytes: Uint8Array): DecodedValue => {
     const isGlue = hasGlueFraming(bytes);
     if (!isGlue && (bytes[0] !== 0 || bytes.length < confluentFramingBytes)) return reading(bytes, 0, null);
     // The bytes seem to start with a Confluent or AWS Glue schema id prefix, but plain Avro can start the same way by
@@ -186,9 +192,11 @@ function framedAvroReader({ text, isMainFirst }: SavedSchema): (bytes: Uint8Arra
       }
     }
   };
+  // The payload of a schema that is plain `bytes` lacks Avro's length.
+  return { read, payloadReader: type.kind === 'bytes' ? undefined : createAvroPayloadReader(plans) };
 }
 
-function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValue {
+function protobufReader(schema: SavedSchema): SchemaReaders {
   const types = new ProtoMessageTypes(schema.text, { isMainFirst: schema.isMainFirst === true });
   const reader = new ProtoReader(types);
   let glueNames: readonly string[] | null = null;
@@ -200,7 +208,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
     const name = schema.message ?? glueNames[index] ?? start.fail(`${schema.name} has no message at index ${index}`);
     return { value: reader.read(payload, start.at, types.find(name)), format: 'Protobuf', note };
   };
-  return (bytes) => {
+  const read = (bytes: Uint8Array): DecodedValue => {
     // Glue's framing is unambiguous: it starts with the byte 3, which in Protobuf would be the tag of the invalid field
     // number 0.
     if (hasGlueFraming(bytes)) return readGlue(bytes);
@@ -221,6 +229,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValu
         'The message index after the schema id is missing, so Confluent’s deserializers will refuse such a record.',
     };
   };
+  return { read, payloadReader: createProtoPayloadReader(types, reader) };
 }
 
 /**

@@ -64,6 +64,9 @@ type RecordPosition = Omit<RecordWithPosition, 'key' | 'value' | 'headers'>;
 /** A header whose name and value are byte strings, which have one character per byte. */
 export type TextHeader = { readonly key: string; readonly value: string | null };
 
+/** A key or value as a byte string, or binary data together with a byte string of its compact JSON. */
+export type TextPart = string | null | { readonly base64: string; readonly decoded: string };
+
 /** Whether a read_committed consumer does not receive the record. */
 export function isUncommitted({ transaction }: Pick<RecordWithPosition, 'transaction'>): boolean {
   return transaction === 'aborted' || transaction === 'open';
@@ -98,22 +101,25 @@ export function formatRecordAsJson(record: RecordWithPosition, decoded: DecodedK
 
 /**
  * Like `formatRecordAsJson`, but the key, the value, the headers and the result are byte strings, which saves decoding
- * and encoding them. Returns null unless all of them are plain text.
+ * and encoding them. Returns null unless all of them are plain text or already decoded.
  */
 export function formatTextRecordAsJson(
   position: RecordPosition,
-  key: string | null,
-  value: string | null,
+  key: TextPart,
+  value: TextPart,
   headers: readonly TextHeader[],
 ): string | null {
-  if (key !== null && !isPlainText(key)) return null;
-  const valueJson = value === null ? 'null' : jsonOfTextValue(value);
+  if (typeof key === 'string' && !isPlainText(key)) return null;
+  const valueJson = typeof value === 'string' ? jsonOfTextValue(value) : jsonOfText(value);
   if (valueJson === null) return null;
   if (!headers.every((header) => isPlainText(header.key) && isPlainText(header.value ?? ''))) return null;
   return jsonLine(position, jsonOfText(key), valueJson, jsonOfHeaders(headers, jsonOfText));
 }
 
-const jsonOfText = (text: string | null): string => (text === null ? 'null' : quoteJsonString(text));
+function jsonOfText(part: TextPart): string {
+  if (part === null) return 'null';
+  return typeof part === 'string' ? quoteJsonString(part) : `{"base64":"${part.base64}","decoded":${part.decoded}}`;
+}
 
 function jsonOfTextValue(bytes: string): string | null {
   if (isCompactJsonContainer(bytes) && !startsLikeBase64Wrapper(bytes)) return bytes;

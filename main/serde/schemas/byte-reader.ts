@@ -17,10 +17,11 @@ const shortTextBytes = 48;
 const scratch = new DataView(new ArrayBuffer(8));
 
 export class ByteReader {
-  readonly #bytes: Uint8Array;
-  readonly #end: number;
-  /** The path of the field being read. */
-  readonly path: string[] = [];
+  #bytes: Uint8Array;
+  #view: DataView | null = null;
+  #end: number;
+  /** The path of the field being read. A number is the index of a list's item. */
+  readonly path: (string | number)[] = [];
   at: number;
 
   constructor(bytes: Uint8Array, from = 0, to = bytes.length) {
@@ -29,12 +30,27 @@ export class ByteReader {
     this.#end = to;
   }
 
+  /** Starts over with another range, which saves creating a reader and a view for each record of a batch. */
+  reopen(bytes: Uint8Array, from: number, to: number): this {
+    if (bytes !== this.#bytes) [this.#bytes, this.#view] = [bytes, null];
+    this.at = from;
+    this.#end = to;
+    if (this.path.length > 0) this.path.length = 0;
+    return this;
+  }
+
+  /** The bytes that `at` refers to, for reading several at once. */
+  get view(): DataView {
+    return (this.#view ??= new DataView(this.#bytes.buffer, this.#bytes.byteOffset, this.#bytes.length));
+  }
+
   get remaining(): number {
     return this.#end - this.at;
   }
 
   fail(message: string): never {
-    const pathSuffix = this.path.length === 0 ? '' : ` in ${this.path.join('.').replaceAll('.[', '[')}`;
+    const names = this.path.map((each) => (typeof each === 'number' ? `[${each}]` : each));
+    const pathSuffix = names.length === 0 ? '' : ` in ${names.join('.').replaceAll('.[', '[')}`;
     throw new SchemaDecodeError(`at byte ${this.at}${pathSuffix}: ${message}`);
   }
 
@@ -44,11 +60,15 @@ export class ByteReader {
   }
 
   take(length: number, label: string): Uint8Array {
-    if (length < 0) this.fail(`${label} has a length of ${length}`);
-    this.#requireBytes(length, label);
-    const slice = this.#bytes.subarray(this.at, this.at + length);
-    this.at += length;
-    return slice;
+    return this.#bytes.subarray(this.skip(length, label), this.at);
+  }
+
+  /** Consumes `length` bytes, and returns the position of the first one. */
+  skip(length: number, label: string): number {
+    const { at } = this;
+    if (length < 0 || length > this.#end - at) this.#failForLength(length, label);
+    this.at = at + length;
+    return at;
   }
 
   /**
@@ -94,6 +114,39 @@ export class ByteReader {
    * because varints of up to seven bytes are decoded without bigint arithmetic.
    */
   long(label: string): number | bigint {
+    const first = this.#bytes[this.at] ?? 0;
+    if (first >= 0x80 || this.at >= this.#end) return this.#longOfSeveralBytes(label);
+    this.at += 1;
+    return (first >> 1) ^ -(first & 1);
+  }
+
+  /** Reads a zigzag varint that is a length, a count or an index. A value beyond 2^53 is rounded. */
+  count(label: string): number {
+    const value = this.long(label);
+    return typeof value === 'number' ? value : Number(value);
+  }
+
+  /** Like `Number(varint(label))`, but without a bigint for up to four bytes. */
+  unsigned(label: string): number {
+    const value = this.shortVarint();
+    return value >= 0 ? value : Number(this.varint(label));
+  }
+
+  /** Reads a varint of up to four bytes. Returns −1, and consumes nothing, if it is longer or incomplete. */
+  shortVarint(): number {
+    for (let at = this.at, value = 0, shift = 0; shift < 28 && at < this.#end; shift += 7) {
+      const byte = this.#bytes[at++] ?? 0;
+      value |= (byte & 0x7f) << shift;
+      if (byte >= 0x80) continue;
+      this.at = at;
+      return value;
+    }
+    return -1;
+  }
+
+  #longOfSeveralBytes(label: string): number | bigint {
+    const short = this.shortVarint();
+    if (short >= 0) return (short >> 1) ^ -(short & 1);
     const end = Math.min(this.#end, this.at + 7);
     for (let at = this.at, value = 0, scale = 1; at < end; scale *= 128) {
       const byte = this.#bytes[at++] ?? 0;
@@ -110,7 +163,7 @@ export class ByteReader {
    * Reads a UTF-8 string of `length` bytes. Short ASCII strings are decoded directly, which is faster than calling
    * TextDecoder.
    */
-  string(length: number, label: string): string {
+  string(length: number, label: string, lengthLabel = 'a string or bytes'): string {
     if (length >= 0 && length <= shortTextBytes && length <= this.remaining) {
       const codes = new Array<number>(length);
       let bits = 0;
@@ -120,7 +173,7 @@ export class ByteReader {
         return String.fromCharCode(...codes);
       }
     }
-    return this.text(this.take(length, 'a string or bytes'), label);
+    return this.text(this.take(length, lengthLabel), label);
   }
 
   text(bytes: Uint8Array, label: string): string {
@@ -141,7 +194,12 @@ export class ByteReader {
   }
 
   #requireBytes(count: number, label: string): void {
-    if (this.remaining < count) this.fail(`${label} needs ${count} bytes, ${this.remaining} are left`);
+    if (this.remaining < count) this.#failForLength(count, label);
+  }
+
+  #failForLength(length: number, label: string): never {
+    if (length < 0) this.fail(`${label} has a length of ${length}`);
+    this.fail(`${label} needs ${length} bytes, ${this.remaining} are left`);
   }
 }
 

@@ -21,6 +21,41 @@ export function formatEpochNanoseconds(nanoseconds: bigint, isLocal = false): st
   return `${date.slice(0, -5)}.${digits}${isLocal ? '' : 'Z'}`;
 }
 
+const secondsPerDay = 86_400;
+/** The first second of the year 10000, from which a year has more than four digits. */
+const secondsLimit = 253_402_300_800;
+const cachedDaysMax = 4096;
+/** The text up to the "T" for recently formatted days, because formatting a Date takes longer than reading a record. */
+const dayPrefixes = new Map<number, string>();
+const twoDigits = Array.from({ length: 60 }, (_, number) => String(number).padStart(2, '0'));
+
+/**
+ * Like `formatEpochNanoseconds`, but without bigints. `nanoseconds` must be a fraction of a second. Returns null for a time
+ * outside the years 1970 to 9999.
+ */
+export function formatEpochSeconds(seconds: number, nanoseconds: number, isLocal: boolean): string | null {
+  if (seconds < 0 || seconds >= secondsLimit) return null;
+  const day = Math.floor(seconds / secondsPerDay);
+  let prefix = dayPrefixes.get(day);
+  if (prefix === undefined) {
+    if (dayPrefixes.size >= cachedDaysMax) dayPrefixes.clear();
+    prefix = dayPrefixes.getOrInsert(day, formatIsoTime(day * secondsPerDay * 1000)?.slice(0, 11) ?? '');
+  }
+  const ofDay = seconds - day * secondsPerDay;
+  const clock = `${twoDigits[Math.floor(ofDay / 3600)]}:${twoDigits[Math.floor(ofDay / 60) % 60]}:${twoDigits[ofDay % 60]}`;
+  const unit = nanoseconds % 1e6 === 0 ? 1e6 : nanoseconds % 1000 === 0 ? 1000 : 1;
+  return `${prefix}${clock}.${String((1e9 + nanoseconds) / unit).slice(1)}${isLocal ? '' : 'Z'}`;
+}
+
+/** Like `formatEpochSeconds`, for a safe integer that counts days or fractions of a second. */
+export function formatEpochUnits(count: number, unitNanoseconds: number, isLocal: boolean): string | null {
+  if (count < 0) return null;
+  if (unitNanoseconds >= 1e9) return formatEpochSeconds(count * (unitNanoseconds / 1e9), 0, isLocal);
+  const unitsPerSecond = 1e9 / unitNanoseconds;
+  const fraction = count % unitsPerSecond;
+  return formatEpochSeconds((count - fraction) / unitsPerSecond, fraction * unitNanoseconds, isLocal);
+}
+
 const datePattern = /^((?:[+-]\d{6}|\d{4})-\d\d-\d\d)(?:[T ]([\d:.]+)(Z|[+-]\d\d:?\d\d)?)?$/i;
 const timePattern = /^(\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/;
 

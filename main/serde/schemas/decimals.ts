@@ -62,7 +62,14 @@ function signExtended(value: bigint, length: number): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
+const safeIntegerBytesMax = 6;
+
 export function decodeTwosComplement(bytes: Uint8Array): bigint {
+  if (bytes.length <= safeIntegerBytesMax) {
+    let number = (bytes[0] ?? 0) >= 0x80 ? -1 : 0;
+    for (const byte of bytes) number = number * 256 + byte;
+    return BigInt(number);
+  }
   let value = 0n;
   for (const byte of bytes) value = (value << 8n) | BigInt(byte);
   return BigInt.asIntN(bytes.length * 8, value);

@@ -10,7 +10,7 @@ import { formatDecimal } from './decimals.ts';
  */
 const scaleMax = 20_000;
 
-abstract class TypedText {
+export abstract class TypedText {
   readonly text: string;
 
   constructor(text: string) {

@@ -1,35 +1,25 @@
 // Decodes Avro binary data (1.12) with the writer's schema, without resolving against a reader's schema. Logical types
-// are formatted for display. The module does no I/O.
+// are formatted for display. The values go to a sink, which decides whether they become a tree or JSON. The module does
+// no I/O.
 
+import { assertDefined } from '../../../core/assert.ts';
 import { formatUuid } from '../../../core/encoding/bytes.ts';
 import { JsonParseError, parseJson } from '../../json/json-tree.ts';
-import { ByteReader, toNumberIfSafe, formatPrefixedHex } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe } from '../byte-reader.ts';
 import { formatDecimal, decodeTwosComplement } from '../decimals.ts';
-import { formatEpochNanoseconds } from '../date-times.ts';
+import { formatEpochNanoseconds, formatEpochUnits } from '../date-times.ts';
 import { DecimalValue, TimeValue } from '../typed-values.ts';
 import { printDecodedValue } from '../value-json.ts';
-import {
-  fullName,
-  type AvroType,
-  type AvroEnumType,
-  type AvroFixedType,
-  type AvroPrimitiveType,
-} from './avro-types.ts';
+import { bytesLabel, punctuation, treeSink, type ValueSink } from '../value-sink.ts';
+import { type AvroPlan, type AvroStep, planAvroReading } from './avro-plan.ts';
+import type { AvroType } from './avro-types.ts';
 import { tagUnionValueIfNeeded } from './chosen-branch.ts';
-import { isVariableScaleDecimal, logicalTypeOf, type LogicalType } from './logical-types.ts';
-import { branchName, isAmbiguousBranch } from './union-branches.ts';
-
-type ValueReader = (reader: ByteReader) => unknown;
+import type { LogicalType } from './logical-types.ts';
 
 const blocksItemsMax = 1_000_000;
 const depthMax = 200;
-
-/**
- * Selects which union values are wrapped in their branch name, as in {"string": "text"}. With `alike`, a value is
- * wrapped only if another branch of its union has the same JSON type. With `needed`, it is wrapped only if the writer
- * would otherwise choose another branch, or none. Null is never wrapped.
- */
-type NamedBranches = 'none' | 'needed' | 'alike' | 'all';
+/** Formatting a decimal cannot fail up to this scale, so a sink that ignores scalars need not see it. */
+const skippedScaleMax = 1000;
 
 type BytesDecoder = (bytes: Uint8Array, from: number) => unknown;
 
@@ -38,7 +28,7 @@ type BytesDecoder = (bytes: Uint8Array, from: number) => unknown;
  * match the schema.
  */
 export function createAvroReader(type: AvroType, { namesBranches = false } = {}): BytesDecoder {
-  return readEntireValue(new Compiler(namesBranches ? 'all' : 'none').compile(type));
+  return createTreeReader(planAvroReading(type, namesBranches ? 'all' : 'none'));
 }
 
 /**
@@ -46,119 +36,203 @@ export function createAvroReader(type: AvroType, { namesBranches = false } = {})
  * Values of those branches are wrapped in the branch name, as in {"string": "text"}. Returns null if the schema has no
  * such union, in which case `createAvroReader` is enough.
  */
-export function createAvroReaderForAmbiguousUnions(
-  type: AvroType,
-  named: 'alike' | 'needed' = 'alike',
-): BytesDecoder | null {
-  const compiler = new Compiler(named);
-  const read = compiler.compile(type);
-  return compiler.hasNamed ? readEntireValue(read) : null;
+export function createAvroReaderForAmbiguousUnions(type: AvroType): BytesDecoder | null {
+  const plan = planAvroReading(type, 'alike');
+  return plan.hasNamed ? createTreeReader(plan) : null;
 }
 
 /**
  * Returns a function that decodes the next Avro value from a ByteReader. Use it for consecutive values, as in an Avro
  * container file. A union's value names its branch where the value alone would be encoded with another one.
  */
-export function createSequentialAvroReader(type: AvroType): ValueReader {
-  return new Compiler('needed').compile(type);
+export function createSequentialAvroReader(type: AvroType): (reader: ByteReader) => unknown {
+  const { root } = planAvroReading(type, 'needed');
+  return (reader) => read(root, reader, treeSink);
 }
 
-function readEntireValue(read: ValueReader): BytesDecoder {
-  return (bytes, from) => {
-    const reader = new ByteReader(bytes, from);
-    const value = read(reader);
-    if (reader.remaining > 0)
-      reader.fail(`${reader.remaining} bytes are left over: they were written with another schema`);
-    return value;
-  };
+function createTreeReader(plan: AvroPlan): BytesDecoder {
+  return (bytes, from) => readAvroValue(plan, new ByteReader(bytes, from), treeSink);
 }
 
-const primitives: Readonly<Record<AvroPrimitiveType['kind'], ValueReader>> = {
-  null: () => null,
-  boolean: (reader) => {
+/**
+ * Reads all remaining bytes as one value, which it returns if the sink builds a tree. Throws SchemaDecodeError if the
+ * bytes do not match the schema.
+ */
+export function readAvroValue({ root }: AvroPlan, reader: ByteReader, sink: ValueSink): unknown {
+  const value = read(root, reader, sink);
+  if (reader.remaining > 0)
+    reader.fail(`${reader.remaining} bytes are left over: they were written with another schema`);
+  return value;
+}
+
+function read(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+  switch (step.kind) {
+    case 'string':
+      return sink.string(reader, reader.count('a length'));
+    case 'union': {
+      const index = reader.count('a union');
+      const branch = step.steps[index];
+      if (branch === undefined) reader.fail(`the union has ${step.steps.length} branches, but the index is ${index}`);
+      return read(branch, reader, sink);
+    }
+    case 'record':
+      return readRecord(step, reader, sink);
+    case 'enum': {
+      const index = reader.count('an enum');
+      const symbol = step.labels[index];
+      if (symbol === undefined)
+        reader.fail(`${step.name} has ${step.labels.length} symbols, but the index is ${index}`);
+      sink.syntax(symbol.json);
+      return symbol.name;
+    }
+    case 'int':
+    case 'long':
+    case 'null':
+    case 'double':
+    case 'boolean':
+    case 'float':
+    case 'variable-decimal': {
+      const value = readScalar(step, reader, sink.ignoresScalars);
+      sink.scalar(value);
+      return value;
+    }
+    case 'array':
+      return readArray(innerStepOf(step), reader, sink);
+    case 'map':
+      return readMap(innerStepOf(step), reader, sink);
+    case 'bytes':
+      return readBytes(step, reader, sink, reader.count('a length'), bytesLabel);
+    case 'fixed':
+      return readBytes(step, reader, sink, step.number, step.name);
+    case 'named':
+    case 'named-if-needed':
+      return readNamedBranch(step, reader, sink);
+    case 'ambiguous-record':
+      // Only a tree can let the later field replace the earlier one.
+      if (!sink.buildsTree) sink.isDeclined = true;
+      return readRecord(step, reader, sink);
+  }
+}
+
+const innerStepOf = (step: AvroStep): AvroStep => assertDefined(step.steps[0], 'an inner step');
+
+function readScalar({ kind, logical }: AvroStep, reader: ByteReader, isIgnored: boolean): unknown {
+  if (kind === 'int' || kind === 'long') {
+    const value = reader.long(kind === 'int' ? 'an int' : 'a long');
+    if (kind === 'int' && (typeof value !== 'number' || value !== (value | 0)))
+      reader.fail(`${value} does not fit into an int`);
+    if (logical === null || isIgnored || logical.kind === 'decimal' || logical.kind === 'uuid') return value;
+    return decodeAvroDateOrTime(value, logical);
+  }
+  if (kind === 'null') return null;
+  if (kind === 'double') return reader.double();
+  if (kind === 'float') return isIgnored ? reader.skip(4, 'a float') : reader.float();
+  if (kind === 'boolean') {
     const value = reader.byte('a boolean');
     return value > 1 ? reader.fail(`a boolean is 0 or 1, not ${value}`) : value === 1;
-  },
-  int: (reader) => {
-    const value = reader.long('an int');
-    return typeof value === 'number' && value === (value | 0)
-      ? value
-      : reader.fail(`${value} does not fit into an int`);
-  },
-  long: (reader) => reader.long('a long'),
-  float: (reader) => reader.float(),
-  double: (reader) => reader.double(),
-  bytes: (reader) => formatPrefixedHex(readLengthPrefixed(reader)),
-  string: (reader) => reader.string(Number(reader.long('a length')), 'a string'),
-};
-
-function readLengthPrefixed(reader: ByteReader): Uint8Array {
-  return reader.take(Number(reader.long('a length')), 'a string or bytes');
+  }
+  const scale = reader.count('a scale');
+  const unscaled = decodeTwosComplement(reader.take(reader.count('a length'), bytesLabel));
+  return DecimalValue.of(unscaled, scale) ?? reader.fail(`a decimal has a scale of ${scale}`);
 }
 
-class Compiler {
-  readonly #named: NamedBranches;
-  hasNamed = false;
-  /**
-   * The decode function of each record type, so that a recursive type is compiled only once. `read` is null while the
-   * type is being compiled.
-   */
-  readonly #records = new Map<AvroType, { read: ValueReader | null }>();
+function readBytes({ logical }: AvroStep, reader: ByteReader, sink: ValueSink, length: number, label: string): unknown {
+  if (logical?.kind !== 'decimal' && logical?.kind !== 'uuid') return sink.hex(reader, length, label);
+  if (sink.ignoresScalars && (logical.kind === 'uuid' || Math.abs(logical.scale) <= skippedScaleMax))
+    return reader.skip(length, label);
+  const bytes = reader.take(length, label);
+  const value =
+    logical.kind === 'uuid'
+      ? formatUuid(bytes)
+      : new DecimalValue(formatDecimal({ unscaled: decodeTwosComplement(bytes), scale: logical.scale }));
+  sink.scalar(value);
+  return value;
+}
 
-  constructor(namedBranches: NamedBranches) {
-    this.#named = namedBranches;
+function readRecord({ steps, labels }: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+  const { path } = reader;
+  const depth = path.length;
+  if (depth > depthMax) reader.fail('the value is nested too deeply');
+  const members = sink.buildsTree ? new Map<string, unknown>() : null;
+  if (steps.length === 0) sink.syntax(punctuation.openObject);
+  path.push('');
+  for (let index = 0; index < steps.length; index++) {
+    const step = steps[index];
+    const label = labels[index];
+    if (step === undefined || label === undefined) break;
+    path[depth] = label.name;
+    sink.syntax(label.json);
+    // Strings are the most common fields, and V8 does not inline the recursive call.
+    const value = step.kind === 'string' ? sink.string(reader, reader.count('a length')) : read(step, reader, sink);
+    members?.set(label.name, value);
   }
+  path.pop();
+  sink.syntax(punctuation.closeObject);
+  return members;
+}
 
-  compile(type: AvroType): ValueReader {
-    switch (type.kind) {
-      case 'reference':
-        return type.target === null ? primitives.null : this.compile(type.target);
-      case 'record': {
-        if (isVariableScaleDecimal(type)) return readVariableDecimal;
-        const known = this.#records.get(type);
-        if (known !== undefined) return (reader) => (known.read ?? primitives.null)(reader);
-        const entry: { read: ValueReader | null } = { read: null };
-        this.#records.set(type, entry);
-        const fields = type.fields.map((field) => ({ name: field.name, read: this.compile(field.type) }));
-        return (entry.read = (reader) => {
-          if (reader.path.length > depthMax) reader.fail('the value is nested too deeply');
-          const members = new Map<string, unknown>();
-          for (const { name, read } of fields) {
-            reader.path.push(name);
-            members.set(name, read(reader));
-            reader.path.pop();
-          }
-          return members;
-        });
-      }
-      case 'enum':
-        return enumReader(type);
-      case 'fixed':
-        return fixedReader(type);
-      case 'array':
-        return arrayReader(this.compile(type.items));
-      case 'map':
-        return mapReader(this.compile(type.items));
-      case 'union':
-        return unionReader(type.branches.map((branch) => this.#branch(branch, type.branches)));
-      default:
-        return primitiveReader(type);
+function readArray(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+  const items: unknown[] | null = sink.buildsTree ? [] : null;
+  sink.syntax(punctuation.openList);
+  for (let index = 0, end = 0; index < end || (end = readBlockEnd(reader, index)) > index; index++) {
+    if (index > 0) sink.syntax(punctuation.comma);
+    reader.path.push(index);
+    const item = read(step, reader, sink);
+    reader.path.pop();
+    items?.push(item);
+  }
+  sink.syntax(punctuation.closeList);
+  return items;
+}
+
+function readMap(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+  const entries = new Map<string, unknown>();
+  sink.syntax(punctuation.openObject);
+  for (let index = 0, end = 0; index < end || (end = readBlockEnd(reader, index)) > index; index++) {
+    if (index > 0) sink.syntax(punctuation.comma);
+    const length = reader.count('a length');
+    const key = reader.string(length, 'a key');
+    if (!sink.buildsTree) {
+      // Only a tree can let the value of a repeated key replace the earlier one.
+      if (entries.has(key)) sink.isDeclined = true;
+      reader.at -= length;
+      sink.string(reader, length);
+      sink.syntax(punctuation.colon);
     }
+    reader.path.push(key);
+    entries.set(key, read(step, reader, sink));
+    reader.path.pop();
   }
+  sink.syntax(punctuation.closeObject);
+  return entries;
+}
 
-  #branch(branch: AvroType, all: readonly AvroType[]): ValueReader {
-    const read = this.compile(branch);
-    if (this.#named === 'none' || branch.kind === 'null') return read;
-    if (this.#named === 'alike' && !isAmbiguousBranch(branch, all)) return read;
-    if (this.#named === 'needed' && all.every((other) => other === branch || other.kind === 'null')) return read;
-    this.hasNamed = true;
-    const name = branchName(branch);
-    const mayOmitName = this.#named === 'needed';
-    return (reader) => {
-      const value = read(reader);
-      return mayOmitName && impliesBranch(all, all.indexOf(branch), value) ? value : new Map([[name, value]]);
-    };
+/**
+ * Reads the start of the next block of an array or map, and returns the number of items up to the end of that block.
+ * Each block starts with its item count, and a count of 0 marks the end. A negative count is followed by the block's
+ * size in bytes.
+ */
+function readBlockEnd(reader: ByteReader, itemsBefore: number): number {
+  const count = reader.count('a block');
+  if (count < 0) reader.zigzag('the size of a block');
+  const end = itemsBefore + Math.abs(count);
+  if (end > blocksItemsMax)
+    reader.fail(`more than ${blocksItemsMax} items: the bytes were written with another schema`);
+  return end;
+}
+
+function readNamedBranch(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+  const { name, json } = assertDefined(step.labels[0], 'the name of a branch');
+  if (step.kind === 'named') {
+    sink.syntax(json);
+    const value = read(innerStepOf(step), reader, sink);
+    sink.syntax(punctuation.closeObject);
+    return sink.buildsTree ? new Map([[name, value]]) : null;
   }
+  const bare = read(innerStepOf(step), reader, treeSink);
+  const value = impliesBranch(step.branches, step.number, bare) ? bare : new Map([[name, bare]]);
+  sink.tree(value);
+  return value;
 }
 
 /** Whether the writer puts a decoded value into the branch at `index` if it has no name. */
@@ -172,101 +246,21 @@ function impliesBranch(branches: readonly AvroType[], index: number, value: unkn
   }
 }
 
-function readVariableDecimal(reader: ByteReader): unknown {
-  const scale = Number(reader.long('a scale'));
-  return (
-    DecimalValue.of(decodeTwosComplement(readLengthPrefixed(reader)), scale) ??
-    reader.fail(`a decimal has a scale of ${scale}`)
-  );
-}
-
-function enumReader({ name, symbols }: AvroEnumType): ValueReader {
-  return (reader) => {
-    const index = Number(reader.long('an enum'));
-    return symbols[index] ?? reader.fail(`${name.name} has ${symbols.length} symbols, but the index is ${index}`);
-  };
-}
-
-function fixedReader(type: AvroFixedType): ValueReader {
-  const { size } = type;
-  const name = fullName(type.name);
-  const logical = logicalTypeOf(type);
-  if (logical?.kind === 'decimal') return (reader) => decodeDecimal(reader.take(size, name), logical.scale);
-  if (logical?.kind === 'uuid') return (reader) => formatUuid(reader.take(size, name));
-  return (reader) => formatPrefixedHex(reader.take(size, name));
-}
-
-function arrayReader(read: ValueReader): ValueReader {
-  return (reader) => {
-    const items: unknown[] = [];
-    forEachBlockItem(reader, () => items.push(reader.within(`[${items.length}]`, () => read(reader))));
-    return items;
-  };
-}
-
-function mapReader(read: ValueReader): ValueReader {
-  return (reader) => {
-    const entries: [string, unknown][] = [];
-    forEachBlockItem(reader, () => {
-      const key = reader.text(readLengthPrefixed(reader), 'a key');
-      entries.push([key, reader.within(key, () => read(reader))]);
-    });
-    return new Map(entries);
-  };
-}
-
-function unionReader(reads: readonly ValueReader[]): ValueReader {
-  return (reader) => {
-    const index = Number(reader.long('a union'));
-    const read = reads[index];
-    return read ? read(reader) : reader.fail(`the union has ${reads.length} branches, but the index is ${index}`);
-  };
-}
-
-function primitiveReader(type: AvroPrimitiveType): ValueReader {
-  const read = primitives[type.kind];
-  const logical = logicalTypeOf(type);
-  if (logical === null || logical.kind === 'uuid') return read;
-  if (logical.kind === 'decimal') return (reader) => decodeDecimal(readLengthPrefixed(reader), logical.scale);
-  return (reader) => decodeAvroDateOrTime(BigInt(read(reader) as number | bigint), logical);
-}
-
 /**
  * Converts the stored number of a date, time or timestamp to a TimeValue. Returns the number itself if it is not a
  * valid date or time of day.
  */
 export function decodeAvroDateOrTime(
-  count: bigint,
+  count: bigint | number,
   logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>,
 ): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
-  const text = formatEpochNanoseconds(count * logical.unitNanoseconds, isLocal);
-  if (text === null || (logical.kind === 'time' && !text.startsWith('1970-01-01'))) return toNumberIfSafe(count);
-  const time = text.indexOf('T');
+  const text =
+    (typeof count === 'number' ? formatEpochUnits(count, Number(logical.unitNanoseconds), isLocal) : null) ??
+    formatEpochNanoseconds(BigInt(count) * logical.unitNanoseconds, isLocal);
+  if (text === null || (logical.kind === 'time' && !text.startsWith('1970-01-01')))
+    return toNumberIfSafe(BigInt(count));
   if (logical.kind === 'timestamp') return new TimeValue(text);
+  const time = text.indexOf('T');
   return new TimeValue(logical.kind === 'date' ? text.slice(0, time) : text.slice(time + 1));
-}
-
-/**
- * Reads the blocks of an Avro array or map and calls `take` for each item. Each block starts with its item count, and a
- * count of 0 marks the end. A negative count is followed by the block's size in bytes.
- */
-function forEachBlockItem(reader: ByteReader, take: () => void): void {
-  let total = 0;
-  for (;;) {
-    let count = Number(reader.long('a block'));
-    if (count === 0) return;
-    if (count < 0) {
-      count = -count;
-      reader.zigzag('the size of a block');
-    }
-    total += count;
-    if (total > blocksItemsMax)
-      reader.fail(`more than ${blocksItemsMax} items: the bytes were written with another schema`);
-    for (let index = 0; index < count; index++) take();
-  }
-}
-
-function decodeDecimal(bytes: Uint8Array, scale: number): DecimalValue {
-  return new DecimalValue(formatDecimal({ unscaled: decodeTwosComplement(bytes), scale }));
 }

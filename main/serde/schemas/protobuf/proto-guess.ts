@@ -71,7 +71,9 @@ function asList(value: unknown): readonly unknown[] {
 }
 
 export function readTag(reader: ByteReader): Tag {
-  const tag = reader.varint('a tag');
+  const short = reader.shortVarint();
+  if (short >= 8) return [short >> 3, short & 7];
+  const tag = short >= 0 ? BigInt(short) : reader.varint('a tag');
   const number = Number(tag >> 3n);
   if (number < 1 || number > fieldNumberMax)
     reader.fail(`field number ${number} is invalid: these bytes are not a message of this type`);

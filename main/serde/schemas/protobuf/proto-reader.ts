@@ -20,21 +20,31 @@ import { proto2GroupWireTypes, readLengthDelimited, readTag, readUnknownField } 
 const depthMax = 100;
 const wireNames = ['varint', '8 bytes', 'length and bytes', 'group', 'end of group', '4 bytes'] as const;
 
-const scalars: Readonly<Record<ScalarName, (reader: ByteReader) => unknown>> = {
+/** Reads a varint without a bigint if it is short. Every integer type but the zigzag ones gives it the same value. */
+function readInteger(reader: ByteReader, label: string, convert: (value: bigint) => number | bigint): number | bigint {
+  const short = reader.shortVarint();
+  return short >= 0 ? short : convert(reader.varint(label));
+}
+
+const toInt32 = (value: bigint): number => Number(BigInt.asIntN(32, value));
+const toInt64 = (value: bigint): number | bigint => toNumberIfSafe(BigInt.asIntN(64, value));
+const toUint32 = (value: bigint): number => Number(BigInt.asUintN(32, value));
+
+export const scalarReaders: Readonly<Record<ScalarName, (reader: ByteReader) => unknown>> = {
   double: (reader) => reader.double(),
   float: (reader) => reader.float(),
-  int32: (reader) => Number(BigInt.asIntN(32, reader.varint('an int32'))),
-  int64: (reader) => toNumberIfSafe(BigInt.asIntN(64, reader.varint('an int64'))),
-  uint32: (reader) => Number(BigInt.asUintN(32, reader.varint('a uint32'))),
-  uint64: (reader) => toNumberIfSafe(reader.varint('a uint64')),
+  int32: (reader) => readInteger(reader, 'an int32', toInt32),
+  int64: (reader) => readInteger(reader, 'an int64', toInt64),
+  uint32: (reader) => readInteger(reader, 'a uint32', toUint32),
+  uint64: (reader) => readInteger(reader, 'a uint64', toNumberIfSafe),
   sint32: (reader) => Number(BigInt.asIntN(32, reader.zigzag('a sint32'))),
-  sint64: (reader) => toNumberIfSafe(reader.zigzag('a sint64')),
+  sint64: (reader) => reader.long('a sint64'),
   fixed32: (reader) => reader.fixed32(),
   fixed64: (reader) => toNumberIfSafe(reader.fixed64()),
   sfixed32: (reader) => reader.fixed32() | 0,
   sfixed64: (reader) => toNumberIfSafe(BigInt.asIntN(64, reader.fixed64())),
-  bool: (reader) => reader.varint('a bool') !== 0n,
-  string: (reader) => reader.text(readLengthDelimited(reader), 'a string'),
+  bool: (reader) => reader.unsigned('a bool') !== 0,
+  string: (reader) => reader.string(reader.unsigned('a length'), 'a string', 'a field'),
   bytes: (reader) => formatPrefixedHex(readLengthDelimited(reader)),
 };
 
@@ -50,7 +60,17 @@ export class ProtoReader {
    * Decodes a message that starts at byte `from`. Throws SchemaDecodeError if the bytes do not match the message type.
    */
   read(bytes: Uint8Array, from: number, type: MessageType): unknown {
-    return this.#message(new ByteReader(bytes, from), type);
+    return this.readRemaining(new ByteReader(bytes, from), type);
+  }
+
+  /** Like `read`, for all remaining bytes of a reader. */
+  readRemaining(reader: ByteReader, type: MessageType): unknown {
+    return this.#message(reader, type);
+  }
+
+  /** Decodes the value of a field whose tag has been read. */
+  readValue(reader: ByteReader, type: ProtoFieldValueType): unknown {
+    return this.#value(reader, type);
   }
 
   /**
@@ -132,9 +152,9 @@ export class ProtoReader {
   #value(reader: ByteReader, type: ProtoFieldValueType, earlier?: unknown): unknown {
     switch (type.kind) {
       case 'scalar':
-        return scalars[type.name](reader);
+        return scalarReaders[type.name](reader);
       case 'enum': {
-        const number = Number(BigInt.asIntN(32, reader.varint('an enum')));
+        const number = Number(readInteger(reader, 'an enum', toInt32));
         return type.names.get(number) ?? number;
       }
       case 'message': {
@@ -173,7 +193,7 @@ export class ProtoReader {
    * Converts well-known messages such as Timestamp and Struct to their special JSON form. Other messages, including
    * FieldMask, are returned unchanged.
    */
-  #toJsonForm(name: string, fields: DecodedObject, path: readonly string[]): unknown {
+  #toJsonForm(name: string, fields: DecodedObject, path: ByteReader['path']): unknown {
     if (!name.startsWith('google.protobuf.')) return fields;
     const integerField = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
     const nanoseconds = (): bigint => integerField('seconds') * 1_000_000_000n + integerField('nanos');
@@ -206,7 +226,7 @@ export class ProtoReader {
    * Decodes the message inside a `google.protobuf.Any`. Returns the raw fields if its type is unknown, its bytes do
    * not match, or it is nested too deeply. `path` is the field path of the Any.
    */
-  #any(fields: DecodedObject, path: readonly string[]): unknown {
+  #any(fields: DecodedObject, path: ByteReader['path']): unknown {
     const url = String(fields.get('type_url') ?? '');
     const type = this.#types.findByFullName(url.slice(url.lastIndexOf('/') + 1));
     const bytes = parseProtobufBytes(String(fields.get('value') ?? '0x'));
@@ -231,7 +251,7 @@ export class ProtoReader {
 
 /** Consumes a length-delimited field and returns a reader for its contents. */
 function nestedReader(reader: ByteReader): ByteReader {
-  return reader.nested(Number(reader.varint('a length')), 'a field');
+  return reader.nested(reader.unsigned('a length'), 'a field');
 }
 
 /** Removes the other members of a oneof from `result`. If several members are encoded, only the last one counts. */
