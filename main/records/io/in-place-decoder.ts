@@ -2,7 +2,6 @@
 // the results of `RecordDecoder` for the usual records, and declines the others, such as those that fail to decode. The
 // module does no I/O.
 
-import { previewBytesForWholeRecord } from '../../contract/endpoints/records.ts';
 import { confluentFramingBytes } from '../../serde/decoders/decoders.ts';
 import type { PayloadReader, TextForm } from '../../serde/decoders/payload-reader.ts';
 import { findPayloadReader, longBytes, type SchemaLookupResult } from '../../serde/decoders/registry-decoder.ts';
@@ -46,8 +45,8 @@ export class InPlaceDecoder {
     const at = this.startOf(cursor);
     const length = this.lengthOf(cursor);
     if (length < confluentFramingBytes || cursor.recordBytes[at] !== 0) return null;
-    // Eight bytes may be a long instead, and the text of a very large record is cut off.
-    if (length === longBytes || length > previewBytesForWholeRecord) return null;
+    // Eight bytes may be a long instead.
+    if (length === longBytes) return null;
     if (cursor.headerCount > 0 && mayHaveSchemaHeader(cursor)) return null;
     const id = cursor.recordView.getUint32(at + 1);
     const known = this.#schemas.get(id);

@@ -69,10 +69,11 @@ export class SchemaScreen {
   }
 
   #occursOnlyInStrings(schema: PayloadReader): boolean {
-    return (
-      this.#isOnlyInStrings.get(schema) ??
-      this.#isOnlyInStrings.getOrInsert(schema, canOccurOnlyInStrings(this.#wanted, schema.listNames()))
-    );
+    const known = this.#isOnlyInStrings.get(schema);
+    if (known !== undefined) return known;
+    const isOnlyInStrings = canOccurOnlyInStrings(this.#wanted, schema.listNames());
+    this.#isOnlyInStrings.set(schema, isOnlyInStrings);
+    return isOnlyInStrings;
   }
 
   #isAbsentFromJson(cursor: RecordCursor, decoder: InPlaceDecoder, schema: PayloadReader, form: TextForm): boolean {

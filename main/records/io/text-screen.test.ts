@@ -4,6 +4,7 @@ import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { createSearchableRecord } from './record-scope.ts';
+import { RecordDecoder } from './record-decoder.ts';
 import { TextScreen } from './text-screen.ts';
 import { foldText } from './text-search.ts';
 import { generateDisguisedRecords, wordsForSearch } from './varied-records.test-kit.ts';
@@ -13,7 +14,7 @@ function rulesOut(value: string, text: string): boolean {
     new RecordBatch(buildBatch({}, [{ key: null, value: Buffer.from(value), timestamp: 1 }])),
   );
   cursor.next();
-  return new TextScreen(foldText(text)).rulesOut(cursor);
+  return new TextScreen(foldText(text), new RecordDecoder('')).rulesOut(cursor);
 }
 
 test.each([
@@ -52,7 +53,7 @@ test('no record is ruled out that the full search matches or cannot decode', () 
   const counts = { ruledOut: 0, matches: 0 };
   const wronglyRuledOut = [];
   for (const wanted of [...wordsForSearch, ...pairs].map(foldText)) {
-    const screen = new TextScreen(wanted);
+    const screen = new TextScreen(wanted, new RecordDecoder(''));
     for (const cursor = new RecordCursor(batch); cursor.next();) {
       const record = createSearchableRecord(0, cursor.toRecord());
       const [isRuledOut, isMatch] = [screen.rulesOut(cursor), record.containsText(wanted)];

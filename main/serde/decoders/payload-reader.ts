@@ -44,7 +44,9 @@ export function createProtoPayloadReader(types: ProtoMessageTypes, treeReader: P
     if (known !== undefined) return known;
     const name = types.nameAt(indexes);
     if (name === null || !types.names.includes(name)) return null;
-    return typesByIndexes.getOrInsert(indexes.join(), types.find(name));
+    const type = types.find(name);
+    typesByIndexes.set(indexes.join(), type);
+    return type;
   };
   const readType = (reader: ByteReader): MessageType | null => {
     const first = reader.byte('the message index');

@@ -39,7 +39,8 @@ export function formatEpochSeconds(seconds: number, nanoseconds: number, isLocal
   let prefix = dayPrefixes.get(day);
   if (prefix === undefined) {
     if (dayPrefixes.size >= cachedDaysMax) dayPrefixes.clear();
-    prefix = dayPrefixes.getOrInsert(day, formatIsoTime(day * secondsPerDay * 1000)?.slice(0, 11) ?? '');
+    prefix = formatIsoTime(day * secondsPerDay * 1000)?.slice(0, 11) ?? '';
+    dayPrefixes.set(day, prefix);
   }
   const ofDay = seconds - day * secondsPerDay;
   const clock = `${twoDigits[Math.floor(ofDay / 3600)]}:${twoDigits[Math.floor(ofDay / 60) % 60]}:${twoDigits[ofDay % 60]}`;

@@ -80,7 +80,9 @@ class Planner {
         return isVariableScaleDecimal(type) ? createStep('variable-decimal') : this.#record(type);
       case 'enum': {
         const labels = type.symbols.map((symbol) => this.#label('', symbol, ''));
-        return this.#known.getOrInsert(type, createStep('enum', { name: type.name.name, labels }));
+        const step = createStep('enum', { name: type.name.name, labels });
+        this.#known.set(type, step);
+        return step;
       }
       case 'fixed':
         return createStep('fixed', { name: fullName(type.name), number: type.size, logical: logicalTypeOf(type) });

@@ -164,10 +164,10 @@ export class ProtoStream {
   #planFields(type: ProtoFieldValueType): ReadonlyMap<number, FieldStep> {
     const fields = type.kind === 'message' ? [...type.fields.values()] : [];
     if (new Set(fields.map(({ name }) => name)).size < fields.length) return new Map();
-    const oneofSlots = new Map<string, number>();
+    const lastMembers = new Map(fields.map(({ oneof, number }) => [oneof, number]));
     return new Map(
       fields.map((field) => {
-        const slot = field.oneof === null ? field.number : oneofSlots.getOrInsert(field.oneof, field.number);
+        const slot = field.oneof === null ? field.number : (lastMembers.get(field.oneof) ?? 0);
         const label = createJsonFragment(`${quoteJsonString(field.name)}:`);
         return [field.number, { field, label, value: this.#stepOf(field.type), slot }];
       }),
@@ -175,7 +175,9 @@ export class ProtoStream {
   }
 
   #stepOf(type: ProtoFieldValueType): ValueStep {
-    return this.#steps.get(type) ?? this.#steps.getOrInsert(type, planValue(type));
+    let step = this.#steps.get(type);
+    if (step === undefined) this.#steps.set(type, (step = planValue(type)));
+    return step;
   }
 }
 
