@@ -34,6 +34,14 @@ export const campaigns = {
     summary: 'the cost of finding the processes behind client connections',
   },
   'bench-terminal': { file: 'tests/campaigns/terminal/benchmark.ts', summary: 'the terminal commands beside kcat' },
+  'bench-peer': {
+    file: 'tests/campaigns/terminal/peer-benchmark.ts',
+    summary: 'Avro and CSV in the terminal beside a script with KafkaJS',
+  },
+  'bench-schemas': {
+    file: 'tests/campaigns/terminal/schema-benchmark.ts',
+    summary: 'reading and writing records with any schemas, in the terminal and the app',
+  },
   'default-steps': {
     file: 'tests/simulated-drills/run-default-steps.ts',
     summary: 'every pair of the builder’s default steps in the simulation',

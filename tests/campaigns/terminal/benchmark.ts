@@ -4,9 +4,7 @@
 //
 // npm run campaign -- bench-terminal [--records N]… [--rounds N] [--only TITLE | --write-docs]
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { formatCount } from '../../../main/core/text/format.ts';
@@ -15,6 +13,7 @@ import { formatSamples } from '../benchmarks/report.ts';
 import { cliPath, createTemporaryDirectory, TestCluster } from '../../support/cluster.ts';
 import { writeFiguresToReport } from '../../support/reports.ts';
 import { orderSchema, writeOrders } from './benchmark-files.ts';
+import { type Measurement, measureCommand, requireCount } from './measure-command.ts';
 
 const { values: options } = parseArgs({
   options: {
@@ -27,7 +26,6 @@ const { values: options } = parseArgs({
 });
 if (options.only !== undefined && options['write-docs'])
   throw new Error('--write-docs needs all cases, so omit --only');
-const memoryPollMs = 50;
 
 /** Both commands are shell text. `{topic}` is a new topic for a write, and the topic of the case `reads` for a read. */
 type Case = {
@@ -83,45 +81,13 @@ const cases: readonly Case[] = [
   },
 ];
 
-type Measurement = { readonly cpuSeconds: number; readonly peakMegabytes: number; readonly lines: number };
-
 const folder = createTemporaryDirectory();
 const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--profile', 'kafka', '--schema-registry');
 const highwater = (args: string): string =>
   `"${process.execPath}" "${cliPath}" ${args} --data "${cluster.ready.dataDir}"`;
 const kcat = (args: string): string => `kcat -b ${cluster.ready.bootstrap} ${args}`;
 
-/** Runs a command with its output piped to `count`. The CPU time excludes `count`, and the memory is that of the pipeline's first process. */
-async function measure(command: string, count = 'wc -l'): Promise<Measurement> {
-  const [first, ...filters] = command.split(' | ');
-  const pipeline = [`{ echo "$BASHPID" >&2; exec ${first}; }`, ...filters].join(' | ');
-  const script = `set -o pipefail; TIMEFORMAT='CPU %U %S'; { time { ( ${pipeline} ); }; } | ${count}`;
-  const shell = spawn('bash', ['-c', script], { cwd: folder.path, stdio: ['ignore', 'pipe', 'pipe'] });
-  let [stdout, stderr, peakKilobytes] = ['', '', 0];
-  shell.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
-  shell.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
-  const timer = setInterval(() => {
-    try {
-      const status = readFileSync(`/proc/${Number.parseInt(stderr)}/status`, 'utf8');
-      peakKilobytes = Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? peakKilobytes);
-    } catch {
-      // There is no memory figure to read if the command has not started yet or has already exited.
-    }
-  }, memoryPollMs);
-  await once(shell, 'close').finally(() => clearInterval(timer));
-  if (shell.exitCode !== 0) throw new Error(`${command} failed: ${stderr}`);
-  const [, user, system] = /^CPU (\S+) (\S+)$/m.exec(stderr) ?? [];
-  if (user === undefined) throw new Error(`the shell reported no CPU time for ${command}`);
-  return {
-    cpuSeconds: Number(user) + Number(system),
-    peakMegabytes: peakKilobytes / 1024,
-    lines: Number(stdout),
-  };
-}
-
-function requireCount(command: string, count: number, expected: number): void {
-  if (count !== expected) throw new Error(`${command} gave ${count} records instead of ${expected}`);
-}
+const measure = (command: string, count?: string): Promise<Measurement> => measureCommand(folder.path, command, count);
 
 async function measureWrite(command: string, topic: string, records: number): Promise<Measurement> {
   await measure(highwater(`topic delete ${topic} --if-exists --yes`));
