@@ -3,7 +3,7 @@
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { EngineTransport } from '../../../main/contract/contract.ts';
 import { listSubjects, RecordSchemaIdValidator } from '../../../main/records/common/record-schema-id-validator.ts';
-import { decodeUtf8 } from '../../../main/core/encoding/bytes.ts';
+import { encodeUtf8Pooled } from '../../../main/core/encoding/bytes.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { formatList } from '../../../main/core/text/format.ts';
 import {
@@ -13,22 +13,11 @@ import {
   type RecordPart,
 } from '../../../main/serde/decoders/schema-reference.ts';
 import type { DecodedRecordJson } from '../../../main/serde/import/import-records.ts';
-import { createSchemaTextEncoder, type ImportSchema } from '../../../main/serde/import/schema-encoding.ts';
+import { createFramedEncoder, type FramedEncoder, type ImportSchema } from '../../../main/serde/import/schema-encoding.ts';
 import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { AmbiguousDecimal, type AvroJsonEncoding } from '../../../main/serde/schemas/avro/avro-writer.ts';
-import { addConfluentFraming } from '../../../main/serde/schemas/framing.ts';
 import { didYouMean } from '../usage.ts';
 import { findRecordNameSubjects } from './record-name-subjects.ts';
-
-type SchemaEncoder = (text: string, isTableRow?: boolean) => Uint8Array;
-
-type RegisteredSchema = ImportSchema & { readonly id: number };
-
-function createSchemaEncoder(schema: RegisteredSchema): SchemaEncoder {
-  const encoder = createSchemaTextEncoder(schema);
-  return (text, isTableRow = false) =>
-    addConfluentFraming(schema.id, encoder.messageIndexes, encoder.encode(text, isTableRow));
-}
 
 type EncodeOptions = {
   /** The subject of record values, or null for `TOPIC-value`. */
@@ -62,7 +51,7 @@ export class TopicSchemas {
   readonly #warnings = new Set<string>();
   readonly #check: RecordSchemaIdValidator;
   readonly #subjects: Readonly<Record<RecordPart, string>>;
-  readonly #encoders: ReadonlyMap<RecordPart, SchemaEncoder>;
+  readonly #encoders: ReadonlyMap<RecordPart, FramedEncoder>;
   readonly #keyVersionCount: number;
   readonly #options: EncodeOptions;
 
@@ -70,7 +59,7 @@ export class TopicSchemas {
     check: RecordSchemaIdValidator,
     subjects: Readonly<Record<RecordPart, string>>,
     keyVersionCount: number,
-    encoders: ReadonlyMap<RecordPart, SchemaEncoder>,
+    encoders: ReadonlyMap<RecordPart, FramedEncoder>,
     valueSchema: ImportSchema | null,
     options: EncodeOptions,
   ) {
@@ -87,7 +76,7 @@ export class TopicSchemas {
    * if `reencodes` is set and the topic has no schema.
    */
   static async load(request: EngineTransport['request'], topic: string, options: EncodeOptions): Promise<TopicSchemas> {
-    const encoders = new Map<RecordPart, SchemaEncoder>();
+    const encoders = new Map<RecordPart, FramedEncoder>();
     let valueSchema: ImportSchema | null = null;
     let subjects: readonly string[];
     let keyVersionCount = 0;
@@ -101,7 +90,7 @@ export class TopicSchemas {
         const registered = await request('schemas.forWriting', { subject, version });
         const message = part === 'value' ? options.message : null;
         const schema = { ...registered, message, jsonEncoding: options.jsonEncoding };
-        encoders.set(part, createSchemaEncoder(schema));
+        encoders.set(part, createFramedEncoder(schema));
         if (part === 'value') valueSchema = schema;
         else if (version === undefined)
           keyVersionCount = (await request('schemas.subject', { subject })).numbers.length;
@@ -171,14 +160,13 @@ export class TopicSchemas {
       return this.#checkSchemaId(part, original, json).then((problem) => problem ?? result);
     if (encode === undefined) return result;
     if (reference !== null && json === null) return `its ${part} has no "decoded" form, which --reencode needs`;
-    const text = isReencoded && json !== null ? json : decodeUtf8(bytes);
-    if (text === null) return `its ${part} is binary, but ${subject} needs JSON`;
     // Drop the old schema header from a re-encoded record. Consumers prefer the header to the schema id prefix, so they
     // would decode with the old schema.
     const headers =
       reference === null ? result.headers : result.headers.filter(({ key }) => key !== schemaHeaderNames[part]);
     try {
-      const encoded = encode(text, isTableRow);
+      const encoded = encode(isReencoded && json !== null ? encodeUtf8Pooled(json) : bytes, isTableRow);
+      if (encoded === null) return `its ${part} is binary, but ${subject} needs JSON`;
       this.usedSubjects.add(subject);
       if (part === 'key' && original.value === null && this.#keyVersionCount > 1) {
         this.#warnOnce(

@@ -1,6 +1,6 @@
 // Scans bytes several at a time, for the readers that must not decode every record. The module does no I/O.
 
-const backslash = 0x5c;
+const [quote, backslash] = [0x22, 0x5c];
 const blockBytes = 16;
 const wordBytes = 4;
 
@@ -13,8 +13,6 @@ export function findSpecialByte(view: DataView, from: number, to: number): numbe
   while (at + blockBytes <= to && isPlainBlock(view, at)) at += blockBytes;
   // The last block may overlap the one before it.
   if (at + blockBytes > to && to - from >= blockBytes && isPlainBlock(view, to - blockBytes)) return to;
-  while (at + wordBytes <= to && isPlainWord(view, at)) at += wordBytes;
-  if (at + wordBytes > to && to - from >= wordBytes && isPlainWord(view, to - wordBytes)) return to;
   for (; at < to; at++) {
     const byte = view.getUint8(at);
     if (byte < 0x20 || byte >= 0x80 || byte === backslash) return at;
@@ -22,13 +20,24 @@ export function findSpecialByte(view: DataView, from: number, to: number): numbe
   return to;
 }
 
-function isPlainWord(view: DataView, at: number): boolean {
-  return (flagSpecialBytes(view.getInt32(at, true)) & 0x80808080) === 0;
-}
-
 /** Whether the four bytes of a word can be copied into a JSON string as they are: none is special or a quote. */
 export function isPlainJsonWord(word: number): boolean {
   return ((flagSpecialBytes(word) | ((word ^ 0x22222222) - 0x01010101)) & 0x80808080) === 0;
+}
+
+export function isPlainJsonByte(byte: number): boolean {
+  return byte >= 0x20 && byte < 0x80 && byte !== quote && byte !== backslash;
+}
+
+/** Whether all bytes in `[from, to)` can be copied into a JSON string as they are. */
+export function isPlainJsonText(view: DataView, from: number, to: number): boolean {
+  if (to - from < wordBytes) {
+    for (let at = from; at < to; at++) if (!isPlainJsonByte(view.getUint8(at))) return false;
+    return true;
+  }
+  for (let at = from; at + wordBytes < to; at += wordBytes) if (!isPlainJsonWord(view.getInt32(at, true))) return false;
+  // The last word may overlap the one before it.
+  return isPlainJsonWord(view.getInt32(to - wordBytes, true));
 }
 
 /** Returns the length of the UTF-8 sequence of several bytes at `at`, or 0 if it is invalid or passes `to` (RFC 3629). */

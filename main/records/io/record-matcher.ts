@@ -16,6 +16,8 @@ import { matchRecords, type MatchResponse, type MatchRequest, type MatchResult }
 const workerBudgetMs = 500;
 /** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
+/** Searching this many bytes for a text costs less than starting the worker thread, and cannot get stuck. */
+const mainThreadBytesMax = 512 * 1024;
 /**
  * Extra time that the worker thread gets to finish its current record once its time budget is spent. After that, the
  * filter is considered stuck and the thread is terminated.
@@ -62,7 +64,9 @@ export class RecordMatcher {
     const nowMs = (): number => this.#clock.monotonicMs();
     const matchOnMainThread = (): Promise<MatchResult> =>
       matchRecords({ ...request, id, budgetMs: mainThreadBudgetMs }, nowMs);
-    if (this.#script === null) return matchOnMainThread();
+    const bytes = request.pieces.reduce((sum, { records }) => sum + records.length, 0);
+    const isQuick = this.#thread === null && request.expression.trim() === '' && bytes <= mainThreadBytesMax;
+    if (this.#script === null || isQuick) return matchOnMainThread();
     this.#idleTimer?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));
     let timeout = this.#clock.at(nowMs() + startTimeoutMs, () => this.#abortWorker(thread, notStartedError()));

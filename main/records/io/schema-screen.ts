@@ -4,6 +4,7 @@
 // Avro and Protobuf store strings as UTF-8. If the wanted text can occur only inside a string, and the batch's bytes do
 // not contain it, it is enough to check that each string is inert. Any other text is searched in the value's JSON.
 
+import { isPlainJsonText } from '../../core/encoding/byte-scan.ts';
 import { confluentFramingBytes } from '../../serde/decoders/decoders.ts';
 import type { PayloadReader, TextForm } from '../../serde/decoders/payload-reader.ts';
 import { isCompactJsonContainer } from '../../serde/json/byte-patterns.ts';
@@ -26,6 +27,7 @@ export type InertTextChecks = {
 const scalarCharacters = /^[\da-fxtzs+.-]*$/;
 const scalarWords = ['true', 'false', 'null', 'nan', '-infinity'];
 const [zero, nine, letterA, letterF, letterX] = [0x30, 0x39, 0x61, 0x66, 0x78];
+const hexPrefix = (zero << 8) | letterX;
 
 /**
  * Whether a match in a value's JSON must lie inside a string of the record. A text without a quote cannot leave the token
@@ -112,6 +114,8 @@ class StringCheck implements ValueSink {
   /** A search also reads bytes as UTF-8, so they are checked like a string. */
   hex(reader: ByteReader, length: number, label: string): null {
     const from = reader.skip(length, label);
+    const { view } = reader;
+    if (isPlainJsonText(view, from, from + length) && (length < 2 || view.getUint16(from) !== hexPrefix)) return null;
     const { cursor } = this;
     if (cursor === null || !this.#checks.isInertString(cursor, from, length) || endsInHex(cursor, from, length))
       this.isDeclined = true;

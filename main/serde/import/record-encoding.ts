@@ -2,13 +2,12 @@
 
 import { decodeUtf8, encodeUtf8 } from '../../core/encoding/bytes.ts';
 import { findSchemaHeader, findSchemaIdOrGuid, type RecordPart } from '../decoders/schema-reference.ts';
-import { addConfluentFraming } from '../schemas/framing.ts';
 import { SchemaValueError } from '../schemas/value-problem.ts';
 import { readsRecordParts } from './exported-rows.ts';
 import { rowAsJsonColumn } from './import-format.ts';
 import type { ImportRecord, RowToRecordOptions } from './import-records.ts';
 import type { ImportRow } from './rows.ts';
-import { createSchemaTextEncoder, type ImportSchema } from './schema-encoding.ts';
+import { createFramedEncoder, createSchemaTextEncoder, type ImportSchema } from './schema-encoding.ts';
 
 export type TopicSchema = ImportSchema & { readonly subject: string; readonly id: number };
 export type TopicSchemasByPart = { readonly [Part in RecordPart]?: TopicSchema | undefined };
@@ -24,20 +23,18 @@ export function createRecordEncoder(
 ): (record: ImportRecord, row: ImportRow) => ImportRecord {
   const encoders = (['key', 'value'] as const).flatMap((part) => {
     const schema = schemas[part];
-    return schema === undefined ? [] : [{ part, schema, encoder: createSchemaTextEncoder(schema) }];
+    return schema === undefined ? [] : [{ part, schema, encode: createFramedEncoder(schema) }];
   });
   return (record, row) => {
     if (encoders.length === 0 || record.problem !== null) return record;
     if (readsRecordParts(view) && row.cells.has('partition') && row.cells.has('offset')) return record;
     let encoded = record;
-    for (const { part, schema, encoder } of encoders) {
+    for (const { part, schema, encode } of encoders) {
       const bytes = record[part];
       if (bytes === null || findSchemaIdOrGuid(bytes, findSchemaHeader(part, record.headers)) !== null) continue;
-      const text = decodeUtf8(bytes);
-      if (text === null) continue;
       try {
-        const body = encoder.encode(text, part === 'value' && view.mapping.value === rowAsJsonColumn);
-        encoded = { ...encoded, [part]: addConfluentFraming(schema.id, encoder.messageIndexes, body) };
+        const framed = encode(bytes, part === 'value' && view.mapping.value === rowAsJsonColumn);
+        if (framed !== null) encoded = part === 'key' ? { ...encoded, key: framed } : { ...encoded, value: framed };
       } catch (error) {
         if (!(error instanceof SchemaValueError)) throw error;
         return { ...record, problem: `${error.message} (its ${part} does not match ${schema.subject})` };

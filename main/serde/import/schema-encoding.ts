@@ -1,6 +1,7 @@
 // Encodes the text of an imported key or value with a topic's schema. `produce` and seeds both use it, so that a file
 // yields the same records either way. The module does no I/O.
 
+import { decodeUtf8 } from '../../core/encoding/bytes.ts';
 import { formatIsoTime } from '../../core/time/iso-time.ts';
 import {
   isObject,
@@ -12,11 +13,13 @@ import {
   type JsonObject,
 } from '../json/json-tree.ts';
 import { parseAvroDocument } from '../schemas/avro/avro-document.ts';
+import { AvroStreamWriter } from '../schemas/avro/avro-stream-writer.ts';
 import { resolveType, type AvroType } from '../schemas/avro/avro-types.ts';
 import { AmbiguousDecimal } from '../schemas/avro/avro-writer.ts';
 import { logicalTypeOf } from '../schemas/avro/logical-types.ts';
 import type { InputFormDescription } from '../schemas/forms/form-type.ts';
 import { buildFormForSchema } from '../schemas/forms/value-form.ts';
+import { addConfluentFraming } from '../schemas/framing.ts';
 import { createMessageWriter, type ValueWriter, type WriterSchema } from '../schemas/message-writer.ts';
 import { SchemaValueError } from '../schemas/value-problem.ts';
 
@@ -75,6 +78,23 @@ export function createSchemaTextEncoder(schema: ImportSchema): SchemaTextEncoder
         return writer.write(text);
       }
     },
+  };
+}
+
+/** Encodes UTF-8 text like `SchemaTextEncoder`, and adds the schema id. Returns null if the bytes are not UTF-8. */
+export type FramedEncoder = (bytes: Uint8Array, isTableRow: boolean) => Uint8Array | null;
+
+/** Throws InvalidSchema. */
+export function createFramedEncoder(schema: ImportSchema & { readonly id: number }): FramedEncoder {
+  const encoder = createSchemaTextEncoder(schema);
+  const prefix = addConfluentFraming(schema.id, encoder.messageIndexes, new Uint8Array()).slice();
+  const stream =
+    schema.kind === 'AVRO' ? new AvroStreamWriter(parseAvroDocument(schema.text), schema.jsonEncoding ?? 'plain') : null;
+  return (bytes, isTableRow) => {
+    const streamed = isTableRow ? null : (stream?.write(bytes, prefix) ?? null);
+    if (streamed !== null) return streamed;
+    const text = decodeUtf8(bytes);
+    return text === null ? null : addConfluentFraming(schema.id, encoder.messageIndexes, encoder.encode(text, isTableRow));
   };
 }
 

@@ -56,6 +56,24 @@ export class ByteWriter {
     this.#bytes.set(value, at);
   }
 
+  /** Copies the bytes in `[from, to)`. For a short range, a loop is faster than creating a view of it. */
+  range(source: DataView, from: number, to: number): void {
+    let target = this.#reserve(to - from);
+    const view = this.#view;
+    let at = from;
+    for (; at + 4 <= to; at += 4, target += 4) view.setInt32(target, source.getInt32(at, true), true);
+    for (; at < to; at++) view.setUint8(target++, source.getUint8(at));
+  }
+
+  /** Replaces the one byte at `at` with a varint, and moves the later bytes if that is longer. */
+  replaceWithVarint(at: number, value: number): void {
+    if (value < 0x80) return void (this.#bytes[at] = value);
+    const later = this.sliceFrom(at + 1);
+    this.truncate(at);
+    this.varint(value);
+    this.bytes(later);
+  }
+
   float(value: number): void {
     const at = this.#reserve(4);
     this.#view.setFloat32(at, value, true);
@@ -78,8 +96,9 @@ export class ByteWriter {
 
   /** Writes a base-128 varint, least significant group first. Negative values use 64-bit two's complement. */
   varint(value: bigint | number): void {
-    if (typeof value === 'number' && value >= 0 && value < 2 ** 31) {
+    if (typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER) {
       let rest = value;
+      for (; rest >= 2 ** 31; rest = Math.floor(rest / 0x80)) this.byte((rest % 0x80) | 0x80);
       for (; rest >= 0x80; rest >>>= 7) this.byte((rest & 0x7f) | 0x80);
       return this.byte(rest);
     }
@@ -89,6 +108,7 @@ export class ByteWriter {
   zigzag(value: bigint | number): void {
     const number = Number(value);
     if (Math.abs(number) < smallIntegerLimit) return this.varint((number << 1) ^ (number >> 31));
+    if (Math.abs(number) < 2 ** 52) return this.varint(number < 0 ? -2 * number - 1 : 2 * number);
     const integer = BigInt(value);
     this.varint((integer << 1n) ^ (integer >> 63n));
   }

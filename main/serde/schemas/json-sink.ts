@@ -1,7 +1,7 @@
 // Writes the values of a reader as UTF-8 JSON into a growing buffer. The bytes equal the text that `printDecodedValue`
 // gives for the value's tree. The module does no I/O.
 
-import { isPlainJsonWord, measureUtf8Sequence } from '../../core/encoding/byte-scan.ts';
+import { isPlainJsonByte, isPlainJsonWord, measureUtf8Sequence } from '../../core/encoding/byte-scan.ts';
 import type { ByteReader } from './byte-reader.ts';
 import { TypedText } from './typed-values.ts';
 import { printDecodedValue } from './value-json.ts';
@@ -61,7 +61,7 @@ export class JsonSink implements ValueSink {
     }
     for (; at < end; at++) {
       const byte = source.getUint8(at);
-      if (byte < 0x20 || byte >= 0x80 || byte === quote || byte === backslash) break;
+      if (!isPlainJsonByte(byte)) break;
       view.setUint8(to++, byte);
     }
     this.length = to;

@@ -13,11 +13,12 @@ const type = schema === '-' ? null : require('avsc').Type.forSchema(JSON.parse(r
 const prefix = Buffer.from([0, 0, 0, 0, 1]);
 const recordsPerRequest = 3000;
 
-async function write(source, encode) {
+/** The source is opened after the connection, because readline drops the lines that it reads before they are awaited. */
+async function write(open, encode) {
   const producer = kafka.producer();
   await producer.connect();
   let messages = [];
-  for await (const each of source) {
+  for await (const each of open()) {
     if (messages.push({ value: encode(each) }) < recordsPerRequest) continue;
     await producer.send({ topic, messages });
     messages = [];
@@ -45,11 +46,11 @@ async function read() {
 
 const jobs = {
   produce: () =>
-    write(createInterface({ input: createReadStream(argument) }), (line) =>
+    write(() => createInterface({ input: createReadStream(argument) }), (line) =>
       Buffer.concat([prefix, type.toBuffer(JSON.parse(line))]),
     ),
   csv: () =>
-    write(createReadStream(argument).pipe(require('csv-parse').parse({ columns: true, cast: true })), (row) =>
+    write(() => createReadStream(argument).pipe(require('csv-parse').parse({ columns: true, cast: true })), (row) =>
       JSON.stringify(row),
     ),
   consume: read,

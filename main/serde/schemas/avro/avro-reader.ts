@@ -47,7 +47,7 @@ export function createAvroReaderForAmbiguousUnions(type: AvroType): BytesDecoder
  */
 export function createSequentialAvroReader(type: AvroType): (reader: ByteReader) => unknown {
   const { root } = planAvroReading(type, 'needed');
-  return (reader) => read(root, reader, treeSink);
+  return (reader) => read(root, reader, treeSink, reader.path.length);
 }
 
 function createTreeReader(plan: AvroPlan): BytesDecoder {
@@ -59,13 +59,14 @@ function createTreeReader(plan: AvroPlan): BytesDecoder {
  * bytes do not match the schema.
  */
 export function readAvroValue({ root }: AvroPlan, reader: ByteReader, sink: ValueSink): unknown {
-  const value = read(root, reader, sink);
+  const value = read(root, reader, sink, 0);
   if (reader.remaining > 0)
     reader.fail(`${reader.remaining} bytes are left over: they were written with another schema`);
   return value;
 }
 
-function read(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+/** `depth` counts the fields and items around the value. Their names are tracked only for a tree, which reports errors. */
+function read(step: AvroStep, reader: ByteReader, sink: ValueSink, depth: number): unknown {
   switch (step.kind) {
     case 'string':
       return sink.string(reader, reader.count('a length'));
@@ -73,10 +74,10 @@ function read(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
       const index = reader.count('a union');
       const branch = step.steps[index];
       if (branch === undefined) reader.fail(`the union has ${step.steps.length} branches, but the index is ${index}`);
-      return read(branch, reader, sink);
+      return read(branch, reader, sink, depth);
     }
     case 'record':
-      return readRecord(step, reader, sink);
+      return readRecord(step, reader, sink, depth);
     case 'enum': {
       const index = reader.count('an enum');
       const symbol = step.labels[index];
@@ -97,20 +98,20 @@ function read(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
       return value;
     }
     case 'array':
-      return readArray(innerStepOf(step), reader, sink);
+      return readArray(innerStepOf(step), reader, sink, depth);
     case 'map':
-      return readMap(innerStepOf(step), reader, sink);
+      return readMap(innerStepOf(step), reader, sink, depth);
     case 'bytes':
       return readBytes(step, reader, sink, reader.count('a length'), bytesLabel);
     case 'fixed':
       return readBytes(step, reader, sink, step.number, step.name);
     case 'named':
     case 'named-if-needed':
-      return readNamedBranch(step, reader, sink);
+      return readNamedBranch(step, reader, sink, depth);
     case 'ambiguous-record':
       // Only a tree can let the later field replace the earlier one.
       if (!sink.buildsTree) sink.isDeclined = true;
-      return readRecord(step, reader, sink);
+      return readRecord(step, reader, sink, depth);
   }
 }
 
@@ -149,43 +150,42 @@ function readBytes({ logical }: AvroStep, reader: ByteReader, sink: ValueSink, l
   return value;
 }
 
-function readRecord({ steps, labels }: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
-  const { path } = reader;
-  const depth = path.length;
+function readRecord({ steps, labels }: AvroStep, reader: ByteReader, sink: ValueSink, depth: number): unknown {
   if (depth > depthMax) reader.fail('the value is nested too deeply');
   const members = sink.buildsTree ? new Map<string, unknown>() : null;
   if (steps.length === 0) sink.syntax(punctuation.openObject);
-  path.push('');
   for (let index = 0; index < steps.length; index++) {
     const step = steps[index];
     const label = labels[index];
     if (step === undefined || label === undefined) break;
-    path[depth] = label.name;
+    if (members !== null) reader.path.push(label.name);
     sink.syntax(label.json);
     // Strings are the most common fields, and V8 does not inline the recursive call.
-    const value = step.kind === 'string' ? sink.string(reader, reader.count('a length')) : read(step, reader, sink);
-    members?.set(label.name, value);
+    const value = step.kind === 'string' ? sink.string(reader, reader.count('a length')) : read(step, reader, sink, depth + 1);
+    if (members === null) continue;
+    members.set(label.name, value);
+    reader.path.pop();
   }
-  path.pop();
   sink.syntax(punctuation.closeObject);
   return members;
 }
 
-function readArray(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+function readArray(step: AvroStep, reader: ByteReader, sink: ValueSink, depth: number): unknown {
   const items: unknown[] | null = sink.buildsTree ? [] : null;
   sink.syntax(punctuation.openList);
   for (let index = 0, end = 0; index < end || (end = readBlockEnd(reader, index)) > index; index++) {
     if (index > 0) sink.syntax(punctuation.comma);
-    reader.path.push(index);
-    const item = read(step, reader, sink);
+    if (items !== null) reader.path.push(index);
+    const item = read(step, reader, sink, depth + 1);
+    if (items === null) continue;
+    items.push(item);
     reader.path.pop();
-    items?.push(item);
   }
   sink.syntax(punctuation.closeList);
   return items;
 }
 
-function readMap(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+function readMap(step: AvroStep, reader: ByteReader, sink: ValueSink, depth: number): unknown {
   const entries = new Map<string, unknown>();
   sink.syntax(punctuation.openObject);
   for (let index = 0, end = 0; index < end || (end = readBlockEnd(reader, index)) > index; index++) {
@@ -200,7 +200,7 @@ function readMap(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
       sink.syntax(punctuation.colon);
     }
     reader.path.push(key);
-    entries.set(key, read(step, reader, sink));
+    entries.set(key, read(step, reader, sink, depth + 1));
     reader.path.pop();
   }
   sink.syntax(punctuation.closeObject);
@@ -221,15 +221,15 @@ function readBlockEnd(reader: ByteReader, itemsBefore: number): number {
   return end;
 }
 
-function readNamedBranch(step: AvroStep, reader: ByteReader, sink: ValueSink): unknown {
+function readNamedBranch(step: AvroStep, reader: ByteReader, sink: ValueSink, depth: number): unknown {
   const { name, json } = assertDefined(step.labels[0], 'the name of a branch');
   if (step.kind === 'named') {
     sink.syntax(json);
-    const value = read(innerStepOf(step), reader, sink);
+    const value = read(innerStepOf(step), reader, sink, depth);
     sink.syntax(punctuation.closeObject);
     return sink.buildsTree ? new Map([[name, value]]) : null;
   }
-  const bare = read(innerStepOf(step), reader, treeSink);
+  const bare = read(innerStepOf(step), reader, treeSink, depth);
   const value = impliesBranch(step.branches, step.number, bare) ? bare : new Map([[name, bare]]);
   sink.tree(value);
   return value;

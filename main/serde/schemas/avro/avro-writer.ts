@@ -63,6 +63,11 @@ export function createAvroWriter(
   };
 }
 
+/** Appends one value to `out`. Throws SchemaValueError if it does not match the type. */
+export function appendAvroValue(out: ByteWriter, type: AvroType, value: Json, encoding: AvroJsonEncoding): void {
+  new AvroWriter(out, encoding).write(type, value);
+}
+
 /**
  * Thrown when a value matches several record types of a union equally well. Consumers treat each record type as a
  * different event, so the encoder does not guess.
