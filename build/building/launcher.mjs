@@ -9,12 +9,22 @@ import { Script } from 'node:vm';
 
 const bundle = fileURLToPath(import.meta.url).replace(/\.js$/, '.cjs');
 const bytecode = bundle.replace(/\.cjs$/, `-${process.arch}-${process.versions.v8}.bytecode`);
-// The build escapes all non-ASCII characters in these bundles, so reading them as Latin-1 is safe and skips UTF-8
-// decoding.
-const script = new Script(`(function (require, __filename, module) {${readFileSync(bundle, 'latin1')}\n})`, {
-  filename: bundle,
-  cachedData: existsSync(bytecode) ? readFileSync(bytecode) : undefined,
-});
+const script = compile();
+
+/** Frees the files' buffers at once, because a garbage collection may not come before the process is idle. */
+function compile() {
+  const code = readFileSync(bundle);
+  // Joining strings instead would keep a second copy of the bundle on the heap.
+  const wrapped = Buffer.concat([Buffer.from('(function (require, __filename, module) {'), code, Buffer.from('\n})')]);
+  const cachedData = existsSync(bytecode) ? readFileSync(bytecode) : undefined;
+  // The build escapes all non-ASCII characters in these bundles, so reading them as Latin-1 is safe and skips UTF-8
+  // decoding.
+  const compiled = new Script(wrapped.toString('latin1'), { filename: bundle, cachedData });
+  // A small buffer shares its memory with others.
+  for (const bytes of [code, wrapped, cachedData])
+    if (bytes?.length === bytes?.buffer.byteLength) bytes?.buffer.transfer(0);
+  return compiled;
+}
 if (process.env.HIGHWATER_WRITE_BYTECODE === '1') {
   // V8 compiles functions lazily. Write the cache on exit, when it includes every function that has run.
   process.on('exit', () => {

@@ -6,7 +6,7 @@ import { isInternalOrSchemasTopic, internalTopicWarning } from '../../../main/co
 import { formatCount, formatList, formatPercent, plural } from '../../../main/core/text/format.ts';
 import type { FileAnalysis, ImportQuestion } from '../../../main/serde/import/analyze-sample.ts';
 import { selectableEncodings } from '../../../main/serde/import/decode-file.ts';
-import { importFormatKinds, rowAsJsonColumn } from '../../../main/serde/import/import-format.ts';
+import { importFormatKinds, rowAsJsonColumn, wholeLineColumn } from '../../../main/serde/import/import-format.ts';
 import {
   describeQuestion,
   ImportNoteCollector,
@@ -51,7 +51,16 @@ type Write = (
 /** Receives the first records of the input, and the partitions that their keys had in an exported topic. */
 type CheckKeys = (records: readonly RecordToProduce[], sourceKeys: readonly PlacedKey[]) => Promise<void>;
 
+type RowDestination = {
+  readonly write: Write;
+  readonly writer: RecordWriter;
+  readonly checkKeys: CheckKeys;
+  /** Whether each row's text can go to the writer as a value, without a record object for `write`. */
+  readonly packsLines: boolean;
+};
+
 const sampledRowsMax = 200;
+const skippedParts = { key: true, value: true };
 
 const adviceByNote: Partial<Record<ImportNoteKind, string>> = {
   encoding: '--encoding names another one. For binary data, use --value-file or the output of consume --json.',
@@ -194,7 +203,9 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
           const isRestamped = oldest !== null && (await choosesNewTimestamps({ ...opened, topic }, oldest, io));
           if (isRestamped) warn('the records get the current time, as with --new-timestamps');
           const restamp: Write = (record, ...rest) => write({ ...record, timestamp: null }, ...rest);
-          await writeRows(input, parsed, { write: isRestamped ? restamp : write, writer, checkKeys }, io);
+          const isUnchanged = override === keepRecord && (schemas?.subjects.length ?? 0) === 0;
+          const packsLines = isUnchanged && start.account.next === 0 && hasOnlyLineValues(input.plan);
+          await writeRows(input, parsed, { write: isRestamped ? restamp : write, writer, checkKeys, packsLines }, io);
         });
         if (writer.result.stoppedBy === null) writer.requireSameInput();
       } else {
@@ -225,7 +236,7 @@ export async function run(args: string[], io = createStdioConsole()): Promise<nu
 async function writeRows(
   { plan, notes, chunks, reread, sizeBytes }: InputRowsToProduce,
   parsed: ArgumentsOf<'produce'>,
-  { write, writer, checkKeys }: { readonly write: Write; readonly writer: RecordWriter; readonly checkKeys: CheckKeys },
+  { write, writer, checkKeys, packsLines }: RowDestination,
   io: CommandConsole,
 ): Promise<void> {
   const print = ({ kind, text }: ImportNote): void =>
@@ -251,7 +262,14 @@ async function writeRows(
       );
     }
     isFirst &&= rows.length === 0;
-    for (const row of rows) {
+    const isPacked = packsLines && rows.every(({ problem }) => problem === null);
+    if (isPacked) {
+      if (writer.result.stoppedBy !== null) return;
+      if (collector !== null) for (const row of rows) collector.add(row, rowToRecord(row, plan, skippedParts));
+      printNewNotes(collector?.notes ?? []);
+      await writer.addLines(rows);
+    }
+    for (const row of isPacked ? [] : rows) {
       if (writer.result.stoppedBy !== null) return;
       const record = rowToRecord(row, plan);
       if (collector !== null) {
@@ -268,6 +286,10 @@ async function writeRows(
     if (sizeBytes !== null || !io.isInputTerminal)
       io.progress(`${plural(writer.result.written, 'record')} written${share}`);
   }
+}
+
+function hasOnlyLineValues({ form, mapping: { value, ...others } }: FileAnalysis): boolean {
+  return form.kind === 'lines' && value === wholeLineColumn && Object.values(others).every((column) => column === null);
 }
 
 function requireUnambiguous(plan: FileAnalysis): void {
@@ -351,6 +373,8 @@ function importChoices(parsed: ArgumentsOf<'produce'>, io: CommandConsole): File
   };
 }
 
+const keepRecord = (record: RecordToProduce): RecordToProduce => record;
+
 /** Returns a function that applies --key, --header and --partition to a record. */
 function recordOverrides(parsed: ArgumentsOf<'produce'>): (record: RecordToProduce) => RecordToProduce {
   rejectCombinedOptions(parsed, 'key', 'key-column');
@@ -363,7 +387,7 @@ function recordOverrides(parsed: ArgumentsOf<'produce'>): (record: RecordToProdu
       ? { key: pair, value: null }
       : { key: pair.slice(0, equals), value: Buffer.from(pair.slice(equals + 1)) };
   });
-  if (key === undefined && partition === undefined && headers.length === 0) return (record) => record;
+  if (key === undefined && partition === undefined && headers.length === 0) return keepRecord;
   return (record) => ({
     key: key ?? record.key,
     value: record.value,

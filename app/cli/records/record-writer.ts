@@ -8,6 +8,7 @@ import type { EngineTransport } from '../../../main/contract/contract.ts';
 import type { CompressionCodec, PartitionOffset } from '../../../main/contract/endpoints/records.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { plural } from '../../../main/core/text/format.ts';
+import type { ImportRow } from '../../../main/serde/import/rows.ts';
 import { RecordPacker, type RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { BulkWriter } from '../../../main/records/common/bulk-writer.ts';
 import { countIndexes, isRefused, selectPending } from '../../../main/contract/write-account.ts';
@@ -112,6 +113,25 @@ export class RecordWriter {
       this.#indexes.push(index);
     }
     if (index < this.#options.start.account.next) return void this.#verify(record);
+    return this.#sendIfFull();
+  }
+
+  /** Like `add` for each row, with its text as the value and no other part. The write must not be a resumed one. */
+  async addLines(rows: readonly Pick<ImportRow, 'line' | 'text'>[]): Promise<void> {
+    for (let from = 0; from < rows.length && this.result.stoppedBy === null;) {
+      const part = rows.slice(from, from + Math.max(1, requestRecordsMax - this.#packer.count));
+      from += part.length;
+      this.result.left += part.length;
+      this.#packer.addTextValues(part.map(({ text }) => text));
+      for (const { line } of part) {
+        this.#lines.push(line);
+        this.#indexes.push(this.#addedCount++);
+      }
+      await this.#sendIfFull();
+    }
+  }
+
+  #sendIfFull(): Promise<void> | undefined {
     if (this.#packer.count < requestRecordsMax && this.#packer.sizeInBytes < requestBytesMax) return undefined;
     return Promise.resolve(this.#inFlight).then(() => this.send());
   }

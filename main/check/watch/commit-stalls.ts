@@ -16,7 +16,7 @@ const lagMin = 2;
 const stallsMax = 500;
 const partitionsListedMax = 10;
 
-const byName = new Intl.Collator('en', { numeric: true }).compare;
+const byName = (one: string, other: string): number => one.localeCompare(other, 'en', { numeric: true });
 
 type PartitionProgress = {
   offset: number;

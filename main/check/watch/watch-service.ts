@@ -9,7 +9,6 @@ import type { WatchPlan } from '../../contract/watch-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { readClusterSnapshot } from '../../cluster/inventory/read-shape.ts';
 import { errorMessage } from '../../core/error-message.ts';
-import { exportRun } from '../../drills/report/export-run.ts';
 import { drillRunFormat } from '../../drills/saved-runs/run-file.ts';
 import { RunStore } from '../../drills/saved-runs/run-store.ts';
 import { planExistingTopic, planNewTopic } from './canary-topic.ts';
@@ -67,7 +66,9 @@ export class WatchService {
       },
       'watch.list': () => ({ current: this.#session?.progress ?? null, runs: this.#store.list() }),
       'watch.get': ({ runId }) => this.#read(runId),
-      'watch.report': ({ runId, form }) => exportRun(this.#read(runId), form, this.#options),
+      // Every command that connects to a cluster loads this file, and the reports include much of the drills' code.
+      'watch.report': async ({ runId, form }) =>
+        (await import('../../drills/report/export-run.ts')).exportRun(this.#read(runId), form, this.#options),
     };
   }
 

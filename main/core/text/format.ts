@@ -2,12 +2,14 @@
 
 export const unknownValueText = '—';
 
-/** Created on first use, because loading the locale data slows the start of every command. */
+/** Created only for a number that must be rounded, because loading the locale data slows the start of every command. */
 let countFormat: Intl.NumberFormat | undefined;
 
 export function formatCount(value: number | null): string {
+  if (value === null) return unknownValueText;
+  if (Number.isSafeInteger(value) && !Object.is(value, -0)) return String(value).replace(/\B(?=(?:\d{3})+$)/g, ',');
   countFormat ??= new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
-  return value === null ? unknownValueText : countFormat.format(value);
+  return countFormat.format(value);
 }
 
 /**

@@ -34,7 +34,11 @@ export const namesSeveral = ({ kind }: BrokerRole): boolean => kind === 'rack' |
 /** Returns the roles of a list, or else the role itself. */
 export const listRoles = (role: BrokerRole): readonly BrokerRole[] => (role.kind === 'list' ? role.roles : [role]);
 
-export const roleListFormat = new Intl.ListFormat('en-GB');
+/** Created on first use, because loading the locale data slows the start of every command. */
+let listFormat: Intl.ListFormat | undefined;
+
+export const formatRoleList = (items: readonly string[]): string =>
+  (listFormat ??= new Intl.ListFormat('en-GB')).format(items);
 
 const partitionRole =
   /^(?:the |a |an )?(leader|follower|other follower|plain follower|follower in ISR|in-sync follower) of (.+)-(\d+)$/;
@@ -136,7 +140,7 @@ export function roleText(role: BrokerRole): string {
     case 'all':
       return 'all brokers';
     case 'list':
-      return roleListFormat.format(role.roles.map(roleText));
+      return formatRoleList(role.roles.map(roleText));
   }
 }
 

@@ -5,7 +5,7 @@ import { describeCopierFaultPoint, type CopierPlan } from '../clients/client-pla
 import { formatCount, plural } from '../../core/text/format.ts';
 import type { DrillAction, NetworkFaultPeer, WaitConditionWithTimeout, WaitCondition } from './drill-plan.ts';
 import { describeInjectedFault } from '../../results/words/probe-words.ts';
-import { roleListFormat, roleText } from './roles.ts';
+import { formatRoleList, roleText } from './roles.ts';
 
 /** How long a drill step waits for its condition if the drill file sets no timeout. */
 export const defaultWaitTimeoutMs = 30_000;
@@ -22,7 +22,7 @@ export function describeStep(action: DrillAction, copiers: CopierModes = {}): st
     case 'measure':
       return action.text;
     case 'broker':
-      return `${brokerVerbs[action.verb]} ${roleListFormat.format(action.targets.map(roleText))}`;
+      return `${brokerVerbs[action.verb]} ${formatRoleList(action.targets.map(roleText))}`;
     case 'rollingRestart': {
       const engine = action.to === undefined ? '' : ` on ${action.to}`;
       const downtime = action.downtimeMs ? `, keeping each down for ${formatFaultDuration(action.downtimeMs)}` : '';
@@ -93,7 +93,7 @@ function loadText(
         assignor && `the ${assignor} assignor`,
         instanceId && `instance id ${instanceId}`,
       ].filter((each) => each !== undefined);
-      return `Add a member${settings.length === 0 ? '' : ` with ${roleListFormat.format(settings)}`} to group ${action.group}`;
+      return `Add a member${settings.length === 0 ? '' : ` with ${formatRoleList(settings)}`} to group ${action.group}`;
     }
     case 'stopMember':
       return `Shut down a member of group ${action.group}`;
@@ -143,7 +143,7 @@ function loadText(
       const moved = action.partition === null ? action.topic : `${action.topic}-${action.partition}`;
       const throttle =
         action.bytesPerSecond === null ? 'no throttle' : `a throttle of ${formatCount(action.bytesPerSecond)} bytes/s`;
-      return `Reassign ${moved} to ${roleListFormat.format(action.to.map(roleText))}, with ${throttle}`;
+      return `Reassign ${moved} to ${formatRoleList(action.to.map(roleText))}, with ${throttle}`;
     }
     case 'resetOffsets':
       return typeof action.to === 'string'

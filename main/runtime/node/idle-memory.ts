@@ -25,7 +25,7 @@ const shrinkAfterChecks = 2;
  * The supervisor (the process that manages the brokers) skips idle garbage collection below this memory use, because
  * there would be little to release.
  */
-export const supervisorIdleGcThresholdBytes = 48 * 1024 * 1024;
+export const supervisorIdleGcThresholdBytes = 32 * 1024 * 1024;
 
 /**
  * Forces a full garbage collection when the process is idle and its memory use has grown significantly since the last

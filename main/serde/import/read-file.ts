@@ -12,6 +12,7 @@ import {
 import type { FileBytes, ImportFilePackaging } from './file-contents.ts';
 import { createRowReader, wholeLineColumn } from './import-format.ts';
 import { createJsonLineReader } from './json-line-pattern.ts';
+import { jsonToRow } from './json-rows.ts';
 import { LineReader, rowCharactersMax, rowTooLongError, type ImportRow, type RowReader } from './rows.ts';
 import { analyzeSample, type ImportChoices, type FileAnalysis } from './analyze-sample.ts';
 import type { TopicSchemasByPart } from './record-encoding.ts';
@@ -114,9 +115,13 @@ export async function* splitRows(
   }
 }
 
+/** Splitting this many lines of JSON takes less time than compiling the pattern that reads the later ones. */
+const plainLinesMax = 2000;
+
 function createReaderForMapping({ form, layout, mapping }: FileAnalysis): RowReader {
   if (form.kind !== 'json' || !form.byLine || mapping.value !== wholeLineColumn) return createRowReader(form, layout);
-  return new LineReader(layout.lineEnd, createJsonLineReader(mapping.key ?? wholeLineColumn));
+  const readQuickly = createJsonLineReader(mapping.key ?? wholeLineColumn);
+  return new LineReader(layout.lineEnd, (line, text) => (line > plainLinesMax ? readQuickly : jsonToRow)(line, text));
 }
 
 /**

@@ -5,6 +5,7 @@
 // the header count and the headers. Numbers are big-endian. A partition or length of −1 means null.
 
 import { assertDefined } from '../../core/assert.ts';
+import { encodeUtf8Pooled } from '../../core/encoding/bytes.ts';
 import { encodeHeaderName, decodeHeaderName } from '../../core/text/header-name.ts';
 import type { RecordHeader } from './record-text.ts';
 import type { Timestamp } from '../../core/time/timestamp.ts';
@@ -21,6 +22,8 @@ export type RecordToProduce = {
 
 const initialCapacityBytes = 64 * 1024;
 const partitionAndTimestampBytes = 4 + 1 + 8;
+const [beforeValue, afterValue] = ['\0'.repeat(partitionAndTimestampBytes + 4 + 4), '\0'.repeat(4)];
+const encoder = new TextEncoder();
 
 export class RecordPacker {
   #bytes = new Uint8Array(initialCapacityBytes);
@@ -52,6 +55,30 @@ export class RecordPacker {
       this.#writeBytes(header.value);
     }
     this.#count += 1;
+  }
+
+  /** Adds a record for each text, whose UTF-8 is the value. The records have no other part. */
+  addTextValues(texts: readonly string[]): void {
+    if (texts.length === 0) return;
+    // One call of the encoder for all texts saves a view and a copy for each. The padding becomes their other fields.
+    const joined = `${beforeValue}${texts.join(afterValue + beforeValue)}${afterValue}`;
+    this.#reserve(joined.length);
+    const { read } = encoder.encodeInto(joined, this.#bytes.subarray(this.#end, this.#end + joined.length));
+    if (read < joined.length) {
+      // A character outside ASCII takes several bytes, so the lengths of the values are unknown.
+      for (const text of texts) this.add({ partition: null, timestamp: null, key: null, value: encodeUtf8Pooled(text), headers: noHeaders });
+      return;
+    }
+    const view = this.#view;
+    let at = this.#end;
+    for (const { length } of texts) {
+      view.setInt32(at, -1);
+      view.setInt32(at + partitionAndTimestampBytes, -1);
+      view.setInt32(at + partitionAndTimestampBytes + 4, length);
+      at += beforeValue.length + length + afterValue.length;
+    }
+    this.#end = at;
+    this.#count += texts.length;
   }
 
   /** Returns the packed records and resets the packer. The bytes are valid only until the next `add`. */

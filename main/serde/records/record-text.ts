@@ -246,7 +246,6 @@ function canEmbedAsJson(text: string): boolean {
 const startsLikeBase64Wrapper = (text: string): boolean => text.startsWith('{') && /^\{\s*"base64"/.test(text);
 
 function jsonOfDecodedText(text: string): string {
-  if (isCompactJsonContainer(text)) return text;
   // Replacing line breaks is safe: inside a JSON string they are always escaped, so no string is changed.
   return isJson(text) ? text.replace(/[\r\n]+/g, ' ') : JSON.stringify(text);
 }
