@@ -41,3 +41,16 @@ it('rejects truncated bytes and invalid lengths', () => {
   new DataView(corrupted.buffer).setInt32(13, -2);
   expect(() => unpackRecords(corrupted)).toThrow(RangeError);
 });
+
+it.each([[['a', '', 'some text', '\0']], [['a', 'é🌊', '\ud800']], [['ends in é']], [['x'.repeat(70_000)]], [[]]])(
+  'packs texts like records that have only a value (%#)',
+  (texts: readonly string[]) => {
+    const [bulk, single] = [new RecordPacker(), new RecordPacker()];
+    bulk.addTextValues(texts);
+    bulk.addTextValues(texts);
+    for (const text of [...texts, ...texts])
+      single.add({ partition: null, timestamp: null, key: null, value: new TextEncoder().encode(text), headers: [] });
+    expect(bulk.count).toBe(single.count);
+    expect(bulk.take().toHex()).toBe(single.take().toHex());
+  },
+);
