@@ -13,7 +13,11 @@ import {
   type RecordPart,
 } from '../../../main/serde/decoders/schema-reference.ts';
 import type { DecodedRecordJson } from '../../../main/serde/import/import-records.ts';
-import { createFramedEncoder, type FramedEncoder, type ImportSchema } from '../../../main/serde/import/schema-encoding.ts';
+import {
+  createFramedEncoder,
+  type FramedEncoder,
+  type ImportSchema,
+} from '../../../main/serde/import/schema-encoding.ts';
 import type { RecordToProduce } from '../../../main/serde/records/packed-records.ts';
 import { AmbiguousDecimal, type AvroJsonEncoding } from '../../../main/serde/schemas/avro/avro-writer.ts';
 import { didYouMean } from '../usage.ts';

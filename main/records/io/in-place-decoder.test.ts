@@ -91,7 +91,19 @@ describe.each([1, 2])('with seed %i', (seed) => {
       const from = random.below(text.length);
       return text.slice(from, from + 1 + random.below(9));
     });
-    const texts = ['needle', 'next', 'u001b', 'müller', 'istanbul', 'shut', 'shop.st', 'rue,', ':00z', '6e65', 'absent'];
+    const texts = [
+      'needle',
+      'next',
+      'u001b',
+      'müller',
+      'istanbul',
+      'shut',
+      'shop.st',
+      'rue,',
+      ':00z',
+      '6e65',
+      'absent',
+    ];
     const queries = [
       ...[...texts, ...excerpts].map((text) => ({ text, expression: '' })),
       ...filters.map((expression) => ({ text: '', expression })),

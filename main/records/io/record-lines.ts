@@ -5,7 +5,12 @@ import type { RecordEndpointOutputs, PartitionOffset } from '../../contract/endp
 import { mergeDecodeFailureCounts, type DecodeFailureCount, type LineCounts } from '../../contract/undecoded.ts';
 import { mergeRecordsByTimestamp } from '../../core/collections/merge-by-time.ts';
 import { findSpecialByte } from '../../core/encoding/byte-scan.ts';
-import { formatTextRecordAsJson, isUncommitted, type TextHeader, type TextPart } from '../../serde/records/record-text.ts';
+import {
+  formatTextRecordAsJson,
+  isUncommitted,
+  type TextHeader,
+  type TextPart,
+} from '../../serde/records/record-text.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { type BatchCursor, RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 import {

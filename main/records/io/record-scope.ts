@@ -85,7 +85,9 @@ export class SearchableRecord implements FilterVariables {
   #readValueInPlace(): unknown {
     const decoder = this.#decoder.inPlace.value;
     const schema = this.#cursor && decoder.findSchema(this.#cursor);
-    return this.#cursor === null || schema === null || schema === 'json' ? null : decoder.readTree(schema, this.#cursor);
+    return this.#cursor === null || schema === null || schema === 'json'
+      ? null
+      : decoder.readTree(schema, this.#cursor);
   }
 
   /** Returns a member of the value. If the value is compact JSON, only that member is parsed. */

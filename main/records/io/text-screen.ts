@@ -101,7 +101,12 @@ export class TextScreen implements InertTextChecks {
     return at === to || this.#hasOnlyInertSpecials(cursor, at, to, false);
   }
 
-  #hasOnlyInertSpecials({ recordBytes: bytes, recordView: view }: RecordCursor, from: number, to: number, isText: boolean): boolean {
+  #hasOnlyInertSpecials(
+    { recordBytes: bytes, recordView: view }: RecordCursor,
+    from: number,
+    to: number,
+    isText: boolean,
+  ): boolean {
     for (let at = from; at < to; at = findSpecialByte(view, at, to)) {
       const byte = view.getUint8(at);
       if (byte < 0x80) {

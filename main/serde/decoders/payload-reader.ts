@@ -28,7 +28,8 @@ export function createAvroPayloadReader({ plain, typed, exact }: Readonly<Record
   return {
     hasTypedForm: typed.hasNamed,
     listNames: () => [...typed.names, ...exact.names],
-    read: (reader, sink, form) => readAvroValue(form === 'plain' ? plain : form === 'exact' ? exact : typed, reader, sink),
+    read: (reader, sink, form) =>
+      readAvroValue(form === 'plain' ? plain : form === 'exact' ? exact : typed, reader, sink),
   };
 }
 

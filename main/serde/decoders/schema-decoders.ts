@@ -25,7 +25,12 @@ import { treeSink } from '../schemas/value-sink.ts';
 import { decodeOrFallBackToHex, type DecodedValue } from './decoded-value.ts';
 import { decodeAutomatically, decodeAwsGluePayload, schemalessFormatDecoders } from './format-decoders.ts';
 import { listAwsGlueMessageNames, hasGlueFraming, parseGlueFraming } from './formats/glue-framing.ts';
-import { createAvroPayloadReader, createProtoPayloadReader, type PayloadReader, type TextForm } from './payload-reader.ts';
+import {
+  createAvroPayloadReader,
+  createProtoPayloadReader,
+  type PayloadReader,
+  type TextForm,
+} from './payload-reader.ts';
 
 /** A schema for decoding and encoding messages, usually one that the user pasted or loaded. */
 export type SavedSchema = {
@@ -138,7 +143,9 @@ function decoderOfSchema(schema: SavedSchema): Decoder {
 
 function readerOf(schema: SavedSchema): Pick<Decoder, 'decode' | 'payloadReader'> {
   if (schema.kind === 'json') {
-    return { decode: (bytes, isCut) => (hasGlueFraming(bytes) ? decodeAwsGluePayload(bytes) : decodeAs(bytes, 'json', isCut)) };
+    return {
+      decode: (bytes, isCut) => (hasGlueFraming(bytes) ? decodeAwsGluePayload(bytes) : decodeAs(bytes, 'json', isCut)),
+    };
   }
   try {
     const { read, payloadReader } = schema.kind === 'avro' ? framedAvroReader(schema) : protobufReader(schema);

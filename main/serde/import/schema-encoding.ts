@@ -89,12 +89,16 @@ export function createFramedEncoder(schema: ImportSchema & { readonly id: number
   const encoder = createSchemaTextEncoder(schema);
   const prefix = addConfluentFraming(schema.id, encoder.messageIndexes, new Uint8Array()).slice();
   const stream =
-    schema.kind === 'AVRO' ? new AvroStreamWriter(parseAvroDocument(schema.text), schema.jsonEncoding ?? 'plain') : null;
+    schema.kind === 'AVRO'
+      ? new AvroStreamWriter(parseAvroDocument(schema.text), schema.jsonEncoding ?? 'plain')
+      : null;
   return (bytes, isTableRow) => {
     const streamed = isTableRow ? null : (stream?.write(bytes, prefix) ?? null);
     if (streamed !== null) return streamed;
     const text = decodeUtf8(bytes);
-    return text === null ? null : addConfluentFraming(schema.id, encoder.messageIndexes, encoder.encode(text, isTableRow));
+    return text === null
+      ? null
+      : addConfluentFraming(schema.id, encoder.messageIndexes, encoder.encode(text, isTableRow));
   };
 }
 

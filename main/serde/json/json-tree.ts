@@ -211,6 +211,7 @@ function isList(value: object): value is readonly JsonSerializable[] {
 
 /** Quotes a JSON string. Control characters are escaped with upper-case hex digits, as in the Java library Jackson. */
 function quoted(text: string): string {
+  if (!/["\\\0-\x1f\ud800-\udfff]/.test(text)) return `"${text}"`;
   // Match escaped backslashes too, so that the second backslash is not mistaken for the start of an escape.
   return JSON.stringify(text).replace(
     /\\\\|\\u00[01][0-9a-f]/g,

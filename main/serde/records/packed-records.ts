@@ -66,7 +66,8 @@ export class RecordPacker {
     const { read } = encoder.encodeInto(joined, this.#bytes.subarray(this.#end, this.#end + joined.length));
     if (read < joined.length) {
       // A character outside ASCII takes several bytes, so the lengths of the values are unknown.
-      for (const text of texts) this.add({ partition: null, timestamp: null, key: null, value: encodeUtf8Pooled(text), headers: noHeaders });
+      for (const text of texts)
+        this.add({ partition: null, timestamp: null, key: null, value: encodeUtf8Pooled(text), headers: noHeaders });
       return;
     }
     const view = this.#view;

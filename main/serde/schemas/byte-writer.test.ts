@@ -35,3 +35,14 @@ test('writes Avro strings of any length and alphabet, and pooled results do not 
   );
   expect(expected.findIndex((bytes, index) => !bytes.equals(written[index] ?? Buffer.of()))).toBe(-1);
 });
+
+test.each([0, 127, 128, 16_383, 16_384])('a reserved byte is replaced with the length %i', (length) => {
+  const [patched, direct] = [new ByteWriter(), new ByteWriter()];
+  const contents = Uint8Array.from({ length }, (_, index) => index);
+  patched.byte(0);
+  patched.bytes(contents);
+  patched.replaceWithVarint(0, length);
+  direct.varint(length);
+  direct.bytes(contents);
+  expect(patched.toBytes().toHex()).toBe(direct.toBytes().toHex());
+});

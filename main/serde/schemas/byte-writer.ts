@@ -7,6 +7,7 @@ import { allocatePooled, encodeUtf8Pooled } from '../../core/encoding/bytes.ts';
 const initialCapacityBytes = 256;
 /** The zigzag encoding of an integer below this magnitude can be computed with 32-bit operations. */
 const smallIntegerLimit = 2 ** 30;
+const safeIntegerLimit = 2n ** 53n;
 /** Up to this length, copying ASCII in a loop is faster than calling the encoder. */
 const loopedLengthMax = 63;
 
@@ -68,10 +69,13 @@ export class ByteWriter {
   /** Replaces the one byte at `at` with a varint, and moves the later bytes if that is longer. */
   replaceWithVarint(at: number, value: number): void {
     if (value < 0x80) return void (this.#bytes[at] = value);
-    const later = this.sliceFrom(at + 1);
-    this.truncate(at);
+    const end = this.#length;
+    const addedBytes = Math.floor((31 - Math.clz32(value)) / 7);
+    this.#reserve(addedBytes);
+    this.#bytes.copyWithin(at + 1 + addedBytes, at + 1, end);
+    this.#length = at;
     this.varint(value);
-    this.bytes(later);
+    this.#length = end + addedBytes;
   }
 
   float(value: number): void {
@@ -102,6 +106,7 @@ export class ByteWriter {
       for (; rest >= 0x80; rest >>>= 7) this.byte((rest & 0x7f) | 0x80);
       return this.byte(rest);
     }
+    if (typeof value === 'bigint' && value >= 0n && value < safeIntegerLimit) return this.varint(Number(value));
     for (const byte of encodeVarint(BigInt(value))) this.byte(byte);
   }
 
@@ -124,6 +129,16 @@ export class ByteWriter {
     const bytes = encodeUtf8Pooled(text);
     this.zigzag(bytes.length);
     this.bytes(bytes);
+  }
+
+  /** Writes text as Protobuf does: its length in bytes as a plain varint, and then its UTF-8. */
+  protoString(text: string): void {
+    const lengthAt = this.#reserve(1);
+    if (text.length > loopedLengthMax || !this.#tryAscii(text)) {
+      this.truncate(lengthAt + 1);
+      this.bytes(encodeUtf8Pooled(text));
+    }
+    this.replaceWithVarint(lengthAt, this.#length - lengthAt - 1);
   }
 
   /** Writes one byte per character, and returns whether that was the text's UTF-8. */

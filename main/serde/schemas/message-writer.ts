@@ -1,7 +1,7 @@
 // Encodes JSON values with an Avro, Protobuf or JSON schema. The module does no I/O.
 
 import { encodeUtf8 } from '../../core/encoding/bytes.ts';
-import { parseJson, printJson, type Json } from '../json/json-tree.ts';
+import { parseJson, type Json } from '../json/json-tree.ts';
 import { parseAvroDocument } from './avro/avro-document.ts';
 import { createAvroToEditableJsonConverter } from './avro/avro-editing.ts';
 import { createAvroWriter, type AvroJsonEncoding } from './avro/avro-writer.ts';
@@ -96,10 +96,7 @@ export function createMessageWriter(schema: WriterSchema): MessageWriter {
     }
     case 'JSON': {
       const check = createJsonSchemaValidator(text);
-      const write = (value: Json): Uint8Array<ArrayBuffer> => {
-        check(value);
-        return encodeUtf8(printJson(value));
-      };
+      const write = (value: Json): Uint8Array<ArrayBuffer> => encodeUtf8(check(value));
       return { ...withoutMessages, writerFor: () => ({ write, messageIndexes: null }) };
     }
   }

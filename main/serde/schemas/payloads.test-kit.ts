@@ -95,9 +95,21 @@ export function generateSchemasWithPayloads(random: Random, count: number, phras
   };
   const notes = () => ({ title: phrase(), count: random.below(1e6), lines: some(phrase) });
   const fixed = [
-    encode('AVRO', eventSchema, times(count, () => JSON.stringify(event(1)))),
-    encode('AVRO', notesSchema, times(count, () => JSON.stringify(notes()))),
-    encode('PROTOBUF', orderSchema, times(count, () => JSON.stringify(order()))),
+    encode(
+      'AVRO',
+      eventSchema,
+      times(count, () => JSON.stringify(event(1))),
+    ),
+    encode(
+      'AVRO',
+      notesSchema,
+      times(count, () => JSON.stringify(notes())),
+    ),
+    encode(
+      'PROTOBUF',
+      orderSchema,
+      times(count, () => JSON.stringify(order())),
+    ),
   ];
   const generated = times(count, () => {
     if (random.below(2) === 0) {

@@ -39,4 +39,3 @@ export async function measureCommand(directory: string, command: string, count =
 export function requireCount(command: string, count: number, expected: number): void {
   if (count !== expected) throw new Error(`${command} gave ${count} records instead of ${expected}`);
 }
-

@@ -30,10 +30,25 @@ const wantedOrder = 'order-00000777';
 
 /** All sides read the topic `avro` as this checkout wrote it, because it writes last. */
 const jobs = [
-  { title: '`produce` from JSON Lines', topic: 'avro', ours: 'produce avro --file in.jsonl', peer: 'produce order.avsc in.jsonl' },
-  { title: '`produce` from CSV, without a schema', topic: 'plain', ours: 'produce plain --file in.csv', peer: 'csv - in.csv' },
+  {
+    title: '`produce` from JSON Lines',
+    topic: 'avro',
+    ours: 'produce avro --file in.jsonl',
+    peer: 'produce order.avsc in.jsonl',
+  },
+  {
+    title: '`produce` from CSV, without a schema',
+    topic: 'plain',
+    ours: 'produce plain --file in.csv',
+    peer: 'csv - in.csv',
+  },
   { title: '`consume`', topic: 'avro', ours: 'consume avro', peer: 'consume order.avsc' },
-  { title: '`search`', topic: 'avro', ours: `search ${wantedOrder} --topic avro --json`, peer: `consume order.avsc ${wantedOrder}` },
+  {
+    title: '`search`',
+    topic: 'avro',
+    ours: `search ${wantedOrder} --topic avro --json`,
+    peer: `consume order.avsc ${wantedOrder}`,
+  },
 ] as const;
 type Job = (typeof jobs)[number];
 

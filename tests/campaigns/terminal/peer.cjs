@@ -46,12 +46,14 @@ async function read() {
 
 const jobs = {
   produce: () =>
-    write(() => createInterface({ input: createReadStream(argument) }), (line) =>
-      Buffer.concat([prefix, type.toBuffer(JSON.parse(line))]),
+    write(
+      () => createInterface({ input: createReadStream(argument) }),
+      (line) => Buffer.concat([prefix, type.toBuffer(JSON.parse(line))]),
     ),
   csv: () =>
-    write(() => createReadStream(argument).pipe(require('csv-parse').parse({ columns: true, cast: true })), (row) =>
-      JSON.stringify(row),
+    write(
+      () => createReadStream(argument).pipe(require('csv-parse').parse({ columns: true, cast: true })),
+      (row) => JSON.stringify(row),
     ),
   consume: read,
 };

@@ -161,7 +161,8 @@ function readRecord({ steps, labels }: AvroStep, reader: ByteReader, sink: Value
     if (members !== null) reader.path.push(label.name);
     sink.syntax(label.json);
     // Strings are the most common fields, and V8 does not inline the recursive call.
-    const value = step.kind === 'string' ? sink.string(reader, reader.count('a length')) : read(step, reader, sink, depth + 1);
+    const value =
+      step.kind === 'string' ? sink.string(reader, reader.count('a length')) : read(step, reader, sink, depth + 1);
     if (members === null) continue;
     members.set(label.name, value);
     reader.path.pop();

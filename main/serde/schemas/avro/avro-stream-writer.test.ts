@@ -34,7 +34,12 @@ test.each([1, 2])('with seed %i, JSON gives the bytes of the tree writer, or is 
       { name: 'first', type: first.schema },
       { name: 'absent', type: ['null', 'double'] },
       { name: 'preset', type: 'string', default: 'none' },
-      { name: 'second', type: Array.isArray(second.schema) ? second.schema : [second.schema, 'null'].slice(second.schema === 'null' ? 1 : 0) },
+      {
+        name: 'second',
+        type: Array.isArray(second.schema)
+          ? second.schema
+          : [second.schema, 'null'].slice(second.schema === 'null' ? 1 : 0),
+      },
     ]);
     const json = Buffer.from(`{"first":${first.json}, "second": ${second.json}}\r`);
     const whole = write(json);
@@ -42,7 +47,9 @@ test.each([1, 2])('with seed %i, JSON gives the bytes of the tree writer, or is 
     for (let attempt = 0; attempt < 20; attempt++) {
       const at = random.below(json.length);
       const inserted = Buffer.from(damage[random.below(damage.length)] ?? '', 'latin1');
-      const { streamed, expected } = write(Buffer.concat([json.subarray(0, at), inserted, json.subarray(at + random.below(3))]));
+      const { streamed, expected } = write(
+        Buffer.concat([json.subarray(0, at), inserted, json.subarray(at + random.below(3))]),
+      );
       if (streamed === null) continue;
       expect(streamed).toBe(expected);
       damagedButWritten++;

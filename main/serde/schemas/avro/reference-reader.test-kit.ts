@@ -39,7 +39,8 @@ export function createReferenceAvroReader(type: AvroType, named: NamedBranches):
 
 const readLong = (reader: ByteReader, label: string): number | bigint => toNumberIfSafe(reader.zigzag(label));
 
-const decodeTwosComplement = (bytes: Uint8Array): bigint => BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.toHex()}`));
+const decodeTwosComplement = (bytes: Uint8Array): bigint =>
+  BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.toHex()}`));
 
 const primitives: Readonly<Record<AvroPrimitiveType['kind'], ValueReader>> = {
   null: () => null,
@@ -201,10 +202,7 @@ function primitiveReader(type: AvroPrimitiveType): ValueReader {
  * Converts the stored number of a date, time or timestamp to a TimeValue. Returns the number itself if it is not a
  * valid date or time of day.
  */
-function decodeAvroDateOrTime(
-  count: bigint,
-  logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>,
-): unknown {
+function decodeAvroDateOrTime(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
   const text = formatEpochNanoseconds(count * logical.unitNanoseconds, isLocal);
   if (text === null || (logical.kind === 'time' && !text.startsWith('1970-01-01'))) return toNumberIfSafe(count);

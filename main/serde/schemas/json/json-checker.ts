@@ -9,15 +9,17 @@ import { SchemaValueError, type ValuePath } from '../value-problem.ts';
 import { parseJsonSchemaDocument } from './json-document.ts';
 
 /**
- * Compiles a JSON Schema into a function that throws SchemaValueError for an invalid value. A schema that cannot be
- * used, such as one with an unresolved `$ref`, causes InvalidSchema, either here or when the function is called.
+ * Compiles a JSON Schema into a function that returns a valid value as compact JSON, and throws SchemaValueError for an
+ * invalid one. A schema that cannot be used, such as one with an unresolved `$ref`, causes InvalidSchema, either here or
+ * when the function is called.
  */
-export function createJsonSchemaValidator(text: string): (value: Json) => void {
+export function createJsonSchemaValidator(text: string): (value: Json) => string {
   const schema = JSON.parse(printJson(parseJsonSchemaDocument(text))) as Schema | boolean;
   const validator = asInvalidSchema(() => new Validator(schema, detectSchemaDraft(schema), false));
   return (value) => {
-    const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(printJson(value))));
-    if (valid) return;
+    const json = asInvalidSchema(() => printJson(value));
+    const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(json)));
+    if (valid) return json;
     const mostSpecific = mostSpecificError(errors);
     throw new SchemaValueError(pathOf(mostSpecific?.instanceLocation ?? '#'), describeError(mostSpecific));
   };

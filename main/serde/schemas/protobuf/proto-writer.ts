@@ -2,7 +2,6 @@
 // (original field names, bytes as hex). Fields are written in field number order. The module does no I/O.
 
 import { formatPrefixedHex } from '../byte-reader.ts';
-import { encodeUtf8 } from '../../../core/encoding/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { parseProtobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
@@ -29,7 +28,13 @@ export function createProtoWriter(
   types: ProtoMessageTypes,
   type: MessageType,
 ): (value: Json) => Uint8Array<ArrayBuffer> {
-  return (value) => new ProtoWriter(types).message(type, value);
+  // All nested messages share one buffer, because allocating one takes longer than encoding a small message.
+  const out = new ByteWriter();
+  return (value) => {
+    out.truncate(0);
+    new ProtoWriter(types).message(out, type, value);
+    return out.toPooledBytes();
+  };
 }
 
 const integerBits: ReadonlyMap<ScalarName, readonly [bits: number, isSigned: boolean]> = new Map([
@@ -44,6 +49,7 @@ const integerBits: ReadonlyMap<ScalarName, readonly [bits: number, isSigned: boo
   ['uint64', [64, false]],
   ['fixed64', [64, false]],
 ]);
+const lengthDelimited = 2;
 /** The valid range of a Timestamp: years 1 to 9999. */
 const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
 
@@ -55,24 +61,23 @@ class ProtoWriter {
     this.#types = types;
   }
 
-  message(type: MessageType, value: Json): Uint8Array<ArrayBuffer> {
+  message(out: ByteWriter, type: MessageType, value: Json): void {
     const wellKnownFields = this.#wellKnown(type, value);
     const fields = wellKnownFields ?? value;
     if (!isObject(fields)) return this.#fail(`an object with the fields of ${type.fullName}`, value);
-    const out = new ByteWriter();
     const given = this.#matchFields(type, fields);
     for (const field of type.fields.values()) {
       const one = given.get(field);
+      if (one === undefined && !field.isRequired) continue;
       const write = (): void => {
         if (one !== undefined) this.#field(out, field, one.value);
-        else if (field.isRequired) this.#tracker.fail('this field is required');
+        else this.#tracker.fail('this field is required');
       };
       // Leave the field name out of the error path if the value was given in a short form. The user wrote a single
       // value such as "1.5s", and never saw the fields `seconds` and `nanos`.
       if (wellKnownFields === null) this.#tracker.within(one?.name ?? field.name, write);
       else write();
     }
-    return out.toBytes();
   }
 
   #fail(wanted: string, value: Json): never {
@@ -87,13 +92,13 @@ class ProtoWriter {
     type: MessageType,
     value: JsonObject,
   ): ReadonlyMap<MessageField, { readonly name: string; readonly value: Json }> {
-    const fields = [...type.fields.values()];
+    const fields = indexFieldsByName(type);
     const given = new Map<MessageField, { readonly name: string; readonly value: Json }>();
     const oneofs = new Map<string, string>();
     for (const [name, each] of value) {
-      const field = fields.find((one) => one.name === name || one.jsonName === name);
+      const field = fields.get(name);
       if (field === undefined) {
-        const names = fields.map((one) => one.name).join(', ');
+        const names = Array.from(type.fields.values(), (one) => one.name).join(', ');
         return this.#tracker.fail(`${type.fullName} has no field "${name}". It has ${names || 'none'}`);
       }
       if (given.has(field)) this.#tracker.fail(`${field.name} is given twice`);
@@ -112,10 +117,11 @@ class ProtoWriter {
       if (!isObject(value)) return this.#fail('an object', value);
       for (const [key, each] of value) {
         this.#tracker.within(key, () => {
-          const entry = new ByteWriter();
-          this.#tagged(entry, 1, { kind: 'scalar', name: mapKey }, keyOf(mapKey, key));
-          this.#tagged(entry, 2, type, each);
-          writeBytes(out, number, entry.toBytes());
+          out.varint(number * 8 + lengthDelimited);
+          const lengthAt = beginLength(out);
+          this.#tagged(out, 1, { kind: 'scalar', name: mapKey }, keyOf(mapKey, key));
+          this.#tagged(out, 2, type, each);
+          endLength(out, lengthAt);
         });
       }
       return;
@@ -127,20 +133,22 @@ class ProtoWriter {
       return;
     }
     if (!isArray(value)) return this.#fail('a list', value);
-    const packed = new ByteWriter();
+    const isPacked = field.isPacked && value.length > 0;
+    if (isPacked) out.varint(number * 8 + lengthDelimited);
+    const lengthAt = isPacked ? beginLength(out) : null;
     for (const [index, item] of value.entries()) {
       this.#tracker.within(index, () => {
-        if (field.isPacked) this.#value(packed, type, item);
+        if (field.isPacked) this.#value(out, type, item);
         else this.#single(out, field, item);
       });
     }
-    if (packed.length > 0) writeBytes(out, number, packed.toBytes());
+    if (lengthAt !== null) endLength(out, lengthAt);
   }
 
   #single(out: ByteWriter, { number, type, isGroup }: MessageField, value: Json): void {
     if (!isGroup || type.kind !== 'message') return this.#tagged(out, number, type, value);
     out.varint(number * 8 + proto2GroupWireTypes.start);
-    out.bytes(this.message(type, value));
+    this.message(out, type, value);
     out.varint(number * 8 + proto2GroupWireTypes.end);
   }
 
@@ -159,12 +167,16 @@ class ProtoWriter {
   }
 
   #value(out: ByteWriter, type: ProtoFieldValueType, value: Json): void {
-    if (type.kind === 'message') return writeLengthAndBytes(out, this.message(type, value));
+    if (type.kind === 'message') {
+      const lengthAt = beginLength(out);
+      this.message(out, type, value);
+      return endLength(out, lengthAt);
+    }
     if (type.kind === 'enum') return out.varint(this.#enumNumber(type, value));
     switch (type.name) {
       case 'string':
         if (typeof value !== 'string') return this.#fail('a string', value);
-        return writeLengthAndBytes(out, encodeUtf8(value));
+        return out.protoString(value);
       case 'bytes': {
         const bytes = typeof value === 'string' ? parseProtobufBytes(value) : null;
         return writeLengthAndBytes(out, bytes ?? this.#fail('Base64, or 0x and pairs of hex digits,', value));
@@ -265,9 +277,11 @@ class ProtoWriter {
     const inner = hasSpecialJsonForm(type)
       ? (value.get('value') ?? null)
       : new Map([...value].filter(([key]) => key !== '@type'));
+    const packed = new ByteWriter();
+    this.message(packed, type, inner);
     return new Map<string, Json>([
       ['type_url', url ?? ''],
-      ['value', formatPrefixedHex(this.message(type, inner))],
+      ['value', formatPrefixedHex(packed.toBytes())],
     ]);
   }
 }
@@ -309,9 +323,26 @@ function secondsAndNanos(nanoseconds: bigint, isTimestamp = false): JsonObject {
   ]);
 }
 
-function writeBytes(out: ByteWriter, number: number, bytes: Uint8Array): void {
-  out.varint(number * 8 + 2);
-  writeLengthAndBytes(out, bytes);
+const fieldsByName = new WeakMap<MessageType, ReadonlyMap<string, MessageField>>();
+
+/** Maps each field's name and JSON name to it. If several fields share a name, the first one gets it. */
+function indexFieldsByName(type: MessageType): ReadonlyMap<string, MessageField> {
+  const known = fieldsByName.get(type);
+  if (known !== undefined) return known;
+  const fields = new Map<string, MessageField>();
+  for (const field of [...type.fields.values()].toReversed()) fields.set(field.name, field).set(field.jsonName, field);
+  fieldsByName.set(type, fields);
+  return fields;
+}
+
+/** Reserves a byte for the length of what follows, and returns its position for `endLength`. */
+function beginLength(out: ByteWriter): number {
+  out.byte(0);
+  return out.length - 1;
+}
+
+function endLength(out: ByteWriter, lengthAt: number): void {
+  out.replaceWithVarint(lengthAt, out.length - lengthAt - 1);
 }
 
 function writeLengthAndBytes(out: ByteWriter, bytes: Uint8Array): void {
