@@ -14,7 +14,7 @@ const records = Buffer.from(buildBatch({}, [{ key: null, value: Buffer.from('a')
 const matchRequest = {
   topic: 'orders',
   text: 'a',
-  expression: '',
+  expression: 'offset == 0',
   decoders: undefined,
   schemas: createNoRegistrySchemaTable(),
   wantedMax: 1,
@@ -29,6 +29,14 @@ test.each([
 ])('falls back to filtering on the main thread in an app %s', async (_, script) => {
   const matcher = new RecordMatcher(nodeClock(), script);
   for (const _again of [1, 2]) expect(await matcher.match(matchRequest)).toMatchObject({ verdicts });
+});
+
+test('a small search for a text is answered without waiting for a worker thread', async () => {
+  const timers: number[] = [];
+  const clock = { monotonicMs: () => 0, at: (atMs: number) => (timers.push(atMs), { cancel() {} }) };
+  const matcher = new RecordMatcher(clock as unknown as Clock, '/nowhere/judge.cjs');
+  expect(await matcher.match({ ...matchRequest, expression: '' })).toMatchObject({ verdicts });
+  expect(timers).toEqual([]);
 });
 
 test('the time limit of a filter starts only when the worker thread has begun the request', async () => {

@@ -1,6 +1,6 @@
 // Matches records against a search text and filter expression. An expression can be slow, so matching runs in a worker
 // thread. If the worker script is missing (when running from source) or fails to start, matching runs on the main
-// thread in short slices.
+// thread in short slices. So does a small search for a text.
 
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
