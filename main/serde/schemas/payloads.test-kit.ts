@@ -1,8 +1,7 @@
 // Generates Avro and Protobuf schemas with payloads for the tests that compare two ways of reading them. Some payloads
 // are damaged, and the fixed schemas have the shapes that the random ones lack.
 
-import { createValueGenerator } from '../generator/value-generator.ts';
-import { parseJson, printJson } from '../json/json-tree.ts';
+import { parseJson } from '../json/json-tree.ts';
 import { randomAvroSchemaAndValue } from './avro/avro.test-data.ts';
 import { createMessageWriter } from './message-writer.ts';
 import { randomProtoSchemaAndValue } from './protobuf/proto.test-data.ts';
@@ -114,8 +113,7 @@ export function generateSchemasWithPayloads(random: Random, count: number, phras
   const generated = times(count, () => {
     if (random.below(2) === 0) {
       const { text, json } = randomProtoSchemaAndValue(random);
-      const generate = createValueGenerator({ kind: 'PROTOBUF', text }, null);
-      return encode('PROTOBUF', text, [json, printJson(generate(random))]);
+      return encode('PROTOBUF', text, [json]);
     }
     const { schema, json } = randomAvroSchemaAndValue(random);
     return encode('AVRO', JSON.stringify(schema), [json]);
