@@ -6,8 +6,8 @@
 // The image needs `node`, `sh` and `sleep` (default node:26-slim). The cases are project, identity, refusals, temporary
 // and drill. The last one is a whole drill, and takes several minutes.
 
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
@@ -197,9 +197,10 @@ async function checkTemporary(): Promise<void> {
   const drill = start('drill', 'services');
   await untilPrinted(drill, 'failure 1');
   expect((await shop.describeEngine()).volumes).toHaveLength(before.volumes.length + 1);
-  const { pid } = drill.child;
-  for (const child of readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' '))
-    process.kill(Number(child), 'SIGKILL');
+  const children = execFileSync('ps', ['-o', 'pid=', '--ppid', String(drill.child.pid)], { encoding: 'utf8' });
+  const pids = children.match(/\d+/g) ?? [];
+  expect(pids).toHaveLength(1);
+  process.kill(Number(pids[0]), 'SIGKILL');
   await end(drill, 'SIGKILL');
   const isRestored = async () => isDeepStrictEqual(await shop.describeEngine().catch(() => null), before);
   await until('the temporary project is removed', isRestored);

@@ -18,7 +18,9 @@ const viaRelay = ({ host, port, onConnect }) => {
 const kafka = new Kafka({ brokers: BROKERS.split(','), logLevel: 0, ...(RELAY && { socketFactory: viaRelay }) });
 const producer = kafka.producer({ retry: { retries: 1000, maxRetryTime: 500 } });
 process.on('SIGTERM', () => process.exit(0));
-producer.connect().then(async () => {
+// The user's own broker is only a placeholder, and the user's containers must not restart because of that.
+const connect = () => producer.connect().catch(connect);
+connect().then(async () => {
   for (let count = 1; ; count++) {
     await producer.send({ topic: process.argv[2], messages: [{ key: String(count), value: 'x' }] });
     if (count === 1) console.log('wrote to', process.argv[2]);
