@@ -5,7 +5,8 @@ import { errorMessage } from '../../../core/error-message.ts';
 import type { Docker } from '../../../runtime/docker.ts';
 import { waitAtMost } from '../../../runtime/pause.ts';
 import type { ProgramExit, RunningProgram } from '../../../runtime/programs.ts';
-import type { Clock } from '../../../runtime/runtime.ts';
+import { NetworkError, type Network, type Runtime } from '../../../runtime/runtime.ts';
+import type { ServiceConfig } from './compose-config.ts';
 import { inspectContainers } from './docker.ts';
 
 /** The caller kills the container at its own deadline and reports that, so the engine's deadline must come later. */
@@ -17,7 +18,8 @@ const engineMarginMs = 30_000;
 
 type ContainerRun = {
   readonly docker: Docker;
-  readonly clock: Clock;
+  readonly runtime: Pick<Runtime, 'clock' | 'network'>;
+  readonly ports: ServiceConfig['ports'];
   readonly id: string;
   readonly stopTimeoutMs: number;
   /** The arguments of the `docker` command that runs the container in the foreground. */
@@ -29,7 +31,21 @@ export const stopCommand = (seconds: number): string[] => ['stop', '-t', String(
 
 export const stopTimeLimitMs = (seconds: number): number => seconds * 1000 + engineMarginMs;
 
-export function runContainer({ docker, clock, id, stopTimeoutMs, words }: ContainerRun): RunningProgram {
+/** Podman does not pass on the reason for a failed start, which is usually a port that another program has. */
+async function findTakenPort(network: Network, ports: ServiceConfig['ports']): Promise<number | null> {
+  for (const { published, protocol = 'tcp' } of ports) {
+    const port = Number(published);
+    if (protocol !== 'tcp' || !(port > 0)) continue;
+    try {
+      await (await network.listen({ host: '127.0.0.1', port }, (each) => each.destroy())).close();
+    } catch (error) {
+      if (error instanceof NetworkError && error.code === 'address-in-use') return port;
+    }
+  }
+  return null;
+}
+
+export function runContainer({ docker, runtime, id, ports, stopTimeoutMs, words }: ContainerRun): RunningProgram {
   const attached = docker.start(words);
   const seconds = Math.ceil(stopTimeoutMs / 1000) + stopMarginSeconds;
   const stop = () => docker.query([...stopCommand(seconds), id], { timeoutMs: stopTimeLimitMs(seconds) });
@@ -47,7 +63,7 @@ export function runContainer({ docker, clock, id, stopTimeoutMs, words }: Contai
       // The engine does not respond. The cluster's shutdown tries the container again.
       if (kind === 'kill' && attempt > killAttemptsMax) return void attached.signal('SIGKILL');
       await (kind === 'stop' ? stop() : docker.query(['kill', id], { timeoutMs: killMsMax })).catch(() => undefined);
-      await waitAtMost(clock, repeatIntervalMs, detached);
+      await waitAtMost(runtime.clock, repeatIntervalMs, detached);
     }
   };
 
@@ -59,7 +75,10 @@ export function runContainer({ docker, clock, id, stopTimeoutMs, words }: Contai
       return 'Docker’s connection to the container ended, so the container was stopped.';
     }
     const reason = container.State.Error || (container.State.Status === 'created' ? lastLine : null);
-    return reason === null ? null : `Docker could not start its container: ${reason}`;
+    if (reason === null) return null;
+    const port = await findTakenPort(runtime.network, ports);
+    const cause = port === null ? '' : `It publishes port ${port}, which another program uses. `;
+    return `${cause}Docker could not start its container: ${reason}`;
   };
 
   const exited = detached.then(async (exit): Promise<ProgramExit> => {

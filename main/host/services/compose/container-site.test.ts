@@ -31,6 +31,7 @@ const config = {
     payments: client({ db: 'started' }),
     reports: client({ db: 'healthy' }),
     migrate: client(),
+    web: { ...client(), ports: [{ published: '8080' }] },
     api: client({ migrate: 'completed_successfully' }),
     legacy: { ...client(), environment: {} },
     ancient: { ...client(), environment: {} },
@@ -234,6 +235,15 @@ describe('running', () => {
     await world.runUntil(() => runner('orders').view.state === 'failed');
     expect(runner('orders').view).toMatchObject({ problem: expect.stringContaining(reason), crashes: 0 });
   });
+});
+
+test('a start that fails names a published port that another program uses', async () => {
+  const { world, engine, start, settle, runner } = setUp('web: { compose: web }');
+  await settle(world.runtimeFor(2).network.listen({ host: '127.0.0.1', port: 8080 }, () => undefined));
+  engine.startErrors.set('shop-web-1', 'received 409');
+  await start();
+  await world.runUntil(() => runner('web').view.state === 'failed');
+  expect(runner('web').view.problem).toMatch(/^It publishes port 8080, which another program uses\. .*received 409$/);
 });
 
 describe('an address inside the image', () => {

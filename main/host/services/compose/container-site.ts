@@ -25,7 +25,7 @@ const dependencyStopSeconds = 10;
 
 export type ContainerSiteOptions = Omit<ProjectOptions, 'temporaryName'> &
   RouteOptions & {
-    readonly runtime: Pick<Runtime, 'random'>;
+    readonly runtime: Pick<Runtime, 'random' | 'network'>;
     readonly isTemporary: boolean;
     readonly allowsExternal: boolean;
   };
@@ -200,6 +200,7 @@ export class ContainerSite {
       created.map(({ id }) => id),
       hasOwnAddress,
     );
+    const { ports } = project.getService(name);
     const needsCompose = isStartedByCompose(project.config, project.getService(name));
     const foreground = ['--no-recreate', '--no-log-prefix', `--exit-code-from=${name}`, `--scale=${name}=1`];
     const viaCompose = needsCompose && created[0] ? project.prepareUp(created[0].target, foreground) : null;
@@ -208,7 +209,7 @@ export class ContainerSite {
       start(instance) {
         const { id } = assertDefined(created[instance - 1], 'the container of an instance');
         const words = viaCompose !== null && project.isUnchanged ? viaCompose : ['start', '--attach', id];
-        return runContainer({ docker, clock: runtime.clock, id, stopTimeoutMs: service.stopTimeoutMs, words });
+        return runContainer({ docker, runtime, id, ports, stopTimeoutMs: service.stopTimeoutMs, words });
       },
     };
   }
