@@ -33,7 +33,7 @@ export function createAvroPayloadReader({ plain, typed, exact }: Readonly<Record
   };
 }
 
-/** A longer list of message indexes cannot be told from a message whose indexes are missing. */
+/** A longer list of message indexes looks like a message whose indexes are missing. */
 const indexCountMax = 3;
 
 export function createProtoPayloadReader(types: ProtoMessageTypes, treeReader: ProtoReader): PayloadReader {

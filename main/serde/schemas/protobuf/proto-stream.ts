@@ -1,5 +1,5 @@
 // Passes a Protobuf message to a sink field by field, without a tree. That is possible if no later field changes an
-// earlier one, which holds for what serializers write. A message with merged or unknown fields, or with groups, is
+// earlier one, which holds for the output of serializers. A message with merged or unknown fields, or with groups, is
 // declined and left to proto-reader.ts, as is the wording of every error. The module does no I/O.
 
 import { quoteJsonString } from '../../json/exact-json.ts';

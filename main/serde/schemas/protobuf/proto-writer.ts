@@ -335,7 +335,7 @@ function indexFieldsByName(type: MessageType): ReadonlyMap<string, MessageField>
   return fields;
 }
 
-/** Reserves a byte for the length of what follows, and returns its position for `endLength`. */
+/** Reserves a byte for the length of the following bytes, and returns its position for `endLength`. */
 function beginLength(out: ByteWriter): number {
   out.byte(0);
   return out.length - 1;
