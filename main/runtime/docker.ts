@@ -17,6 +17,8 @@ export type Docker = {
   start(words: readonly string[]): RunningProgram;
   /** Sets the steps that are run if Highwater is killed. An empty list ends the watchdog. */
   guard(steps: readonly CleanupStep[]): void;
+  /** Whether the watchdog of an earlier, killed run of this cluster is still stopping its containers. */
+  isEarlierWatchdogRunning(): boolean;
   /** Resolves the symbolic links in the source of a mount, if that exists on this machine. */
   resolveMount(path: string): string;
   /** Reports a failure at a shutdown, when no service's output is read any more. */

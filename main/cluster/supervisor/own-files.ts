@@ -27,6 +27,7 @@ const managedFilePatterns = [
   discardedFiles,
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
   { folder: 'highwater/watches', names: /\.hwrun\.jsonl(\.tmp)?$/ },
+  { folder: 'highwater/compose', names: /(\.override\.yaml(\.tmp)?|^watchdog\.pid)$/ },
   { folder: 'highwater/bin', names: /^highwater(\.cmd)?$/ },
   { folder: 'highwater/tls', names: /^(ca|ca-key|broker|client-.+)\.pem(\.tmp)?$/ },
   {

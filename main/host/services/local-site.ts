@@ -43,7 +43,7 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
   const dataDir = options.directory.path;
   const containers = new ContainerSite({
     ...options,
-    docker: createNodeDocker(lineLengthMax),
+    docker: createNodeDocker(lineLengthMax, options.directory.file('compose/watchdog.pid')),
     access: new ContainerAccess({ runtime, supervisor }),
     addressOf: (name, instance) => supervisor.declaredServices.addressOf(name, instance),
   });

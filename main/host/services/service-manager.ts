@@ -46,7 +46,7 @@ function addReplacements(question: RiskQuestion | null, replaced: readonly Conta
       `Your ${State.Running ? 'running' : 'stopped'} container ${Name} is replaced, which keeps its volumes and deletes any other files that it has written`,
   );
   return {
-    risks: [...(question?.risks ?? []), ...risks],
+    risks: [...risks, ...(question?.risks ?? [])],
     token: digest([question?.token, ...replaced.map(({ Id }) => Id).toSorted()]),
   };
 }

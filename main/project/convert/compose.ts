@@ -187,7 +187,7 @@ function convertPorts(brokers: readonly ComposeBroker[]): number[] {
   );
   let previous = usable.find((port) => port !== undefined);
   if (previous === undefined) {
-    brokers[0]?.service.skipAt('ports')('no broker has a usable plaintext port, so the default port is used');
+    brokers[0]?.service.skipAt('ports')('no broker publishes a usable plaintext port, so the default port is used');
     return [];
   }
   const used = new Set(usable);

@@ -23,25 +23,30 @@ describe.skipIf(process.platform === 'win32')('the docker command', () => {
     [null, 'The program docker was not found.'],
     ['echo "level=warning obsolete" >&2; echo Cannot connect >&2; exit 1', 'Docker reports: Cannot connect'],
   ])('a failure gives its reason (%s)', async (script, reason) => {
-    installDocker(script);
-    await expect(createNodeDocker(100).query(['info'])).rejects.toThrow(reason);
+    await expect(createNodeDocker(100, join(installDocker(script), 'pid')).query(['info'])).rejects.toThrow(reason);
   });
 
   test('the user’s variable cannot make Compose remove orphans', async () => {
-    installDocker('echo $COMPOSE_REMOVE_ORPHANS');
+    const folder = installDocker('echo $COMPOSE_REMOVE_ORPHANS');
     vi.stubEnv('COMPOSE_REMOVE_ORPHANS', 'true');
-    expect(await createNodeDocker(100).query(['compose'])).toBe('false\n');
+    expect(await createNodeDocker(100, join(folder, 'pid')).query(['compose'])).toBe('false\n');
   });
 
   test('the watchdog runs the latest steps once its owner has been killed', async () => {
-    const log = join(installDocker('echo "$*" >>"${0%/*}/log"; echo one; echo two'), 'log');
-    const owner = `const docker = (await import(${JSON.stringify(new URL('node-docker.ts', import.meta.url))})).createNodeDocker(100);
+    const folder = installDocker(
+      'until [ -e "${0%/*}/go" ]; do sleep 0.1; done; echo "$*" >>"${0%/*}/log"; echo one; echo two',
+    );
+    const [log, pidFile] = [join(folder, 'log'), join(folder, 'pid')];
+    const owner = `const docker = (await import(${JSON.stringify(new URL('node-docker.ts', import.meta.url))})).createNodeDocker(100, ${JSON.stringify(pidFile)});
       docker.guard([{ command: ['stop'], targets: ['outdated'] }]);
       docker.guard([{ command: ['stop'], targets: ['a'] }, { command: ['rm'], listedBy: ['ps', '{{.ID}}*'] }]);
       process.kill(process.pid, 'SIGKILL');`;
     await once(spawn(process.execPath, ['--input-type=module', '-e', owner], { stdio: 'inherit' }), 'exit');
+    const isWatchdogRunning = createNodeDocker(100, pidFile).isEarlierWatchdogRunning();
+    writeFileSync(join(folder, 'go'), '');
     await expect
       .poll(() => existsSync(log) && readFileSync(log, 'utf8'), { timeout: 30_000 })
       .toBe('stop a\nps {{.ID}}*\nrm one two\n');
+    expect(isWatchdogRunning).toBe(true);
   });
 });

@@ -1,8 +1,9 @@
 // Runs the user's own `docker` command, and the watchdog process that cleans up containers if Highwater is killed.
 
 import type { ChildProcess } from 'node:child_process';
-import { realpathSync } from 'node:fs';
+import { mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
+import { dirname } from 'node:path';
 import { errorMessage } from '../../core/error-message.ts';
 import type { CleanupStep, Docker } from '../docker.ts';
 import { systemErrorCode } from './disk-errors.ts';
@@ -56,7 +57,18 @@ function describeFailure(error: unknown, timeoutMs: number): string {
   return `Docker reports: ${lines.slice(0, 3).join(' ') || errorMessage(error)}`;
 }
 
-export function createNodeDocker(lineLengthMax: number): Docker {
+/** The signal 0 only tests whether the process exists. */
+function isRecordedProcessRunning(pidFile: string): boolean {
+  try {
+    const pid = Number(readFileSync(pidFile, 'utf8'));
+    return pid > 0 && process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}
+
+/** `pidFile` has the watchdog's process id for as long as there is something to clean up. */
+export function createNodeDocker(lineLengthMax: number, pidFile: string): Docker {
   // These take precedence over the same variables in the project's `.env`.
   const completeEnvironment = (env: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv => ({
     ...process.env,
@@ -87,11 +99,17 @@ export function createNodeDocker(lineLengthMax: number): Docker {
       }
     },
     warn: (message) => process.emitWarning(message),
+    isEarlierWatchdogRunning: () => watchdog === null && isRecordedProcessRunning(pidFile),
     guard(steps) {
-      if (steps.length > 0) watchdog ??= startWatchdog(completeEnvironment());
+      if (steps.length > 0 && watchdog === null) {
+        watchdog = startWatchdog(completeEnvironment());
+        mkdirSync(dirname(pidFile), { recursive: true });
+        writeFileSync(pidFile, String(watchdog.pid ?? ''));
+      }
       watchdog?.stdin?.write(`${formatScript(steps)}\n`);
-      if (steps.length > 0) return;
-      watchdog?.stdin?.end();
+      if (steps.length > 0 || watchdog === null) return;
+      rmSync(pidFile, { force: true });
+      watchdog.stdin?.end();
       watchdog = null;
     },
   };

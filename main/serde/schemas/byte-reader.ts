@@ -199,7 +199,9 @@ export class ByteReader {
 
   #failForLength(length: number, label: string): never {
     if (length < 0) this.fail(`${label} has a length of ${length}`);
-    this.fail(`${label} needs ${length} bytes, ${this.remaining} are left`);
+    this.fail(
+      `${label} needs ${length} ${length === 1 ? 'byte' : 'bytes'}, ${this.remaining} ${this.remaining === 1 ? 'is' : 'are'} left`,
+    );
   }
 }
 

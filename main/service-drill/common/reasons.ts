@@ -6,7 +6,13 @@ import { formatList } from '../../core/text/format.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
 import { listEncounters } from './figures.ts';
 import { wordFinding } from './finding-words.ts';
-import { isLeftUnchecked, listServiceFindings, type ServiceFinding, type FindingKind } from './service-findings.ts';
+import {
+  hasUncheckableSends,
+  isLeftUnchecked,
+  listServiceFindings,
+  type ServiceFinding,
+  type FindingKind,
+} from './service-findings.ts';
 import {
   findMissingEvidence,
   isUnidentified,
@@ -144,7 +150,8 @@ export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt |
   const findings = listServiceFindings(drill, service, listEncounters(drill, service));
   const [finding] = findings;
   // Leaving the service unchecked would not remove a doubt about its sends, so that one has the deciding step.
-  const deciding = findings.find(({ kind, weight }) => weight === 'doubt' && !comparisonDoubts.includes(kind));
+  const acceptable: readonly FindingKind[] = hasUncheckableSends(drill, service) ? ['expired'] : comparisonDoubts;
+  const deciding = findings.find(({ kind, weight }) => weight === 'doubt' && !acceptable.includes(kind));
   // The figures of a row that may be several programs, or of an unfinished drill, are no basis for advice.
   const isMissingFirst = missing === 'ended' || missing === 'unfinished' || missing === 'sharedId';
   if (finding?.weight === 'doubt' && !isMissingFirst)
@@ -164,6 +171,8 @@ function chooseStep(service: DrilledService, kind: FindingKind): string {
   // The results of a check are not sent to Kafka.
   if (service.hasCheck && (kind === 'withoutResult' || kind === 'awaitedResult'))
     return 'Look for these inputs in its log, and make sure that it commits only after it has stored a result.';
+  if (kind === 'expired' && service.readTopics.length === 0)
+    return 'Look for failed sends in its log. If it has some, let its producer keep trying for longer than a failure lasts. Otherwise leave it unchecked.';
   return findingSteps[kind] ?? describeLossStep(service);
 }
 

@@ -37,8 +37,8 @@ export function formatAdvice({ subjects, advice, unchecking }: DrillChange): str
 }
 
 function describeComparison(drill: ServiceDrill, service: DrilledService) {
-  if (service.readTopics.length === 0) return null;
   if (isLeftUnchecked(drill, service)) return 'leftUnchecked';
+  if (service.readTopics.length === 0) return null;
   if (lacksComparison(service)) return 'notChecked';
   return service.inputs?.isByCount ? 'byCount' : 'byKey';
 }

@@ -54,7 +54,7 @@ export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable 
     const before = previous?.services.find(({ name }) => name === service.name);
     const earlier = previous && before ? { drill: previous, service: before } : null;
     const cells = drill.kinds.map((kind) => buildCell({ drill, service }, kind, earlier));
-    const detail = (before && describeChange(service, before, since, drill)) ?? describeTopics(service);
+    const detail = (before && describeChange(service, before, since, [drill, previous])) ?? describeTopics(service);
     const verdict = judgeService(drill, service);
     return { service, detail, verdict, label: labelVerdict(drill, service, verdict), cells };
   });
@@ -90,7 +90,7 @@ function describeChange(
   service: DrilledService,
   before: DrilledService,
   since: string,
-  { criteria }: ServiceDrill,
+  drills: readonly (ServiceDrill | null)[],
 ): string | undefined {
   const formatAcks = (acks: number): string => (acks === -1 ? 'all' : String(acks));
   for (const { topic, acks, isIdempotent } of service.producers) {
@@ -105,5 +105,7 @@ function describeChange(
   const hasProcesses = service.processIds.length > 0 && before.processIds.length > 0;
   const isRestarted = hasProcesses && service.processIds.every((id) => !before.processIds.includes(id));
   // A drill that restarts a service always changes its processes.
-  return isRestarted && !criteria.restarted?.includes(service.name) ? `restarted ${since}` : undefined;
+  return isRestarted && !drills.some((each) => each?.criteria.restarted?.includes(service.name))
+    ? `restarted ${since}`
+    : undefined;
 }

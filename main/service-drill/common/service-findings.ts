@@ -4,7 +4,7 @@
 import type { DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
 import { fewRecordsMax } from '../../core/clients/pauses.ts';
 import { mayBePositive } from '../../core/interval.ts';
-import { isPositive, sumFigures, type Encounter } from './figures.ts';
+import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
 
 export type FindingKind =
   | 'lost'
@@ -43,9 +43,14 @@ const hasComparisonDoubt = ({ inputs }: DrilledService): boolean =>
 export const lacksComparison = ({ readTopics, inputs }: DrilledService): boolean =>
   readTopics.length > 0 && (inputs === null || inputs.uncomparedTopics !== undefined);
 
+/** A service that only writes has no inputs with which a comparison could remove the doubt about its sends. */
+export const hasUncheckableSends = (drill: ServiceDrill, service: DrilledService): boolean =>
+  service.readTopics.length === 0 && listEncounters(drill, service).some(({ mayHaveExpired }) => mayHaveExpired);
+
 /** A rare filter or an aggregation can look like thin evidence of a loss, so the user's acceptance covers that too. */
-export const isLeftUnchecked = ({ criteria }: ServiceDrill, service: DrilledService): boolean =>
-  criteria.unchecked.includes(service.name) && (lacksComparison(service) || hasComparisonDoubt(service));
+export const isLeftUnchecked = (drill: ServiceDrill, service: DrilledService): boolean =>
+  drill.criteria.unchecked.includes(service.name) &&
+  (lacksComparison(service) || hasComparisonDoubt(service) || hasUncheckableSends(drill, service));
 
 /** Returns the findings with the greatest weight first, and within a weight: losses, stalls, repeats and pauses. */
 export function listServiceFindings(
@@ -55,6 +60,7 @@ export function listServiceFindings(
 ): ServiceFinding[] {
   const { maxWaitMs, isStrict } = drill.criteria;
   const isCompared = !isLeftUnchecked(drill, service) || service.inputs?.isCertain === true;
+  const areSendsAccepted = service.readTopics.length === 0 && isLeftUnchecked(drill, service);
   const isUnexplained = ({ hasEveryResult }: Encounter): boolean => !hasEveryResult;
   const find = (
     kind: FindingKind,
@@ -85,7 +91,7 @@ export function listServiceFindings(
       (each) => isCompared && !isPositive(withoutResult) && mayBeAboveZero(each.withoutResult),
     ),
     ...find('rejected', 'doubt', (each) => each.rejected !== undefined && isUnexplained(each)),
-    ...find('expired', 'doubt', (each) => each.mayHaveExpired === true && isUnexplained(each)),
+    ...find('expired', 'doubt', (each) => each.mayHaveExpired === true && isUnexplained(each) && !areSendsAccepted),
     ...absences,
     ...find('surplus', 'doubt', ({ surplus }) => isCompared && surplus > 0),
     ...find(

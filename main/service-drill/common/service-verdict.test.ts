@@ -296,3 +296,11 @@ test('the reports have each verdict and reason, and the name of a service stays 
     "highwater drill services --file highwater.yaml --service '<b>$(x)' --junit drill.xml -- ./start.sh",
   );
 });
+
+test('a writer whose sends may have expired passes only once the user has left it unchecked', () => {
+  const writer = { name: 'orders', effects: { crash: { mayHaveExpired: true } } } as const;
+  const drill = buildDrill([writer]);
+  expect(listDrillChanges(drill)).toMatchObject([{ tone: 'undecided', unchecking: 'offered' }]);
+  const unchecked = { ...drill, criteria: { ...drill.criteria, unchecked: ['orders'] } };
+  expect(summarizeDrill(unchecked).services).toMatchObject([{ verdict: 'passed', comparison: 'leftUnchecked' }]);
+});

@@ -114,6 +114,17 @@ function setUp(declared: string, { isTemporary = false } = {}) {
 const orders = 'orders: { compose: orders }';
 
 describe('running', () => {
+  test('a start waits until the watchdog of a killed run has stopped its containers', async () => {
+    const { world, engine, manager, begin, untilRunning } = setUp(orders);
+    engine.hasEarlierWatchdog = true;
+    await begin();
+    await world.runFor(20_000);
+    expect(engine.running).toEqual([]);
+    expect(manager.list()[0]?.container?.progress).toBe('Waiting for the containers of the last run to stop');
+    engine.hasEarlierWatchdog = false;
+    await untilRunning('shop-db-1', 'shop-orders-1');
+  });
+
   test('each instance gets a container with its own address, and the broker is never started', async () => {
     const { engine, start, untilRunning, output, gateways } = setUp(
       `${orders}, payments: { compose: payments, instances: 2 }`,

@@ -20,6 +20,8 @@ import { findConflict, listForeign } from './find-conflicts.ts';
 import { describeCondition, judgeDependency } from './judge-dependency.ts';
 
 const pollMs = 500;
+/** Another program may have got the watchdog's process id. */
+const earlierWatchdogMsMax = 120_000;
 /** Docker's default. */
 const dependencyStopSeconds = 10;
 
@@ -105,6 +107,7 @@ export class ContainerSite {
       const start = { ...report, project: await batch.project, batch, peers };
       // The files may have changed while this start waited for a stop.
       if (!peers.isAccepted(service)) throw notStarted(changedFilesSentence);
+      await this.#awaitEarlierWatchdog(report);
       await this.#requireSafe(start.project, service);
       await this.#startDependencies(start, service.compose.service);
       report.showProgress('Creating its container');
@@ -118,6 +121,17 @@ export class ContainerSite {
   async close(): Promise<void> {
     await this.#cleanup.run();
     await this.#routes.close();
+  }
+
+  /** The watchdog of a killed run could otherwise stop a dependency that this start has found running. */
+  async #awaitEarlierWatchdog({ showProgress, signal }: StartReport): Promise<void> {
+    const { docker, runtime } = this.#options;
+    const deadlineMs = runtime.clock.monotonicMs() + earlierWatchdogMsMax;
+    while (docker.isEarlierWatchdogRunning() && runtime.clock.monotonicMs() < deadlineMs) {
+      showProgress('Waiting for the containers of the last run to stop');
+      await pause(runtime.clock, pollMs);
+      signal.throwIfAborted();
+    }
   }
 
   #listForeign({ config }: ComposeProject, services: readonly string[], containers: readonly Container[]): Container[] {

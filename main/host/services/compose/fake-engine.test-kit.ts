@@ -19,6 +19,7 @@ export class FakeEngine implements Docker {
   readonly commands: string[] = [];
   readonly warnings: string[] = [];
   guarded: readonly CleanupStep[] = [];
+  hasEarlierWatchdog = false;
   version = '2.40.0';
   operatingSystem = 'Ubuntu';
   /** Makes every query fail with this reason. */
@@ -72,6 +73,10 @@ export class FakeEngine implements Docker {
 
   warn(message: string): void {
     this.warnings.push(message);
+  }
+
+  isEarlierWatchdogRunning(): boolean {
+    return this.hasEarlierWatchdog;
   }
 
   guard(steps: readonly CleanupStep[]): void {

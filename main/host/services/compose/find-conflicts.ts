@@ -24,7 +24,7 @@ export function findConflict(facts: ConflictFacts): string | null {
     projectOf(each) === config.name && replaced.get(serviceOf(each) ?? '') === 'broker';
   const broker = containers.find((each) => each.State.Running && isBroker(each));
   if (broker !== undefined)
-    return `Your own broker still runs in the container ${broker.Name}. Stop it first, with: docker stop ${broker.Name}`;
+    return `Your own broker still runs in the container ${broker.Name}. Stop it first, with “docker stop ${broker.Name}”.`;
   for (const [name, service] of needed) {
     const others = containers.filter((each) => projectOf(each) !== config.name || serviceOf(each) !== name);
     const conflict =

@@ -66,7 +66,7 @@
       <span class={{ truncate: declared }}>{origin.join(' · ')}</span>
     </div>
     {#if declared}
-      {#if !declared.isTraffic}<Button
+      {#if !declared.isTraffic && !declared.container}<Button
           look="quiet"
           disabled={probes.isRunning}
           tip={probes.isRunning ? 'A probe is running' : undefined}
