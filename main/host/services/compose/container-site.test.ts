@@ -115,12 +115,13 @@ const orders = 'orders: { compose: orders }';
 
 describe('running', () => {
   test('a start waits until the watchdog of a killed run has stopped its containers', async () => {
-    const { world, engine, manager, begin, untilRunning } = setUp(orders);
+    const { world, engine, manager, begin, untilRunning, output } = setUp(orders);
     engine.hasEarlierWatchdog = true;
     await begin();
     await world.runFor(20_000);
     expect(engine.running).toEqual([]);
     expect(manager.list()[0]?.container?.progress).toBe('Waiting for the containers of the last run to stop');
+    expect(output()).not.toContain('Reading the Compose files…');
     engine.hasEarlierWatchdog = false;
     await untilRunning('shop-db-1', 'shop-orders-1');
   });

@@ -94,6 +94,7 @@ export class ContainerSite {
 
   /** Resolves when the dependencies are ready, and the service's containers exist. Rejects with a complete sentence. */
   async prepare(service: ComposeService, report: StartReport, peers: DeclaredPeers): Promise<PreparedContainers> {
+    await this.#awaitEarlierWatchdog(report);
     const key = JSON.stringify(service.compose.files);
     const batch: Batch = this.#batches.get(key) ?? {
       project: ComposeProject.read(this.#options, service.compose.files),
@@ -107,7 +108,6 @@ export class ContainerSite {
       const start = { ...report, project: await batch.project, batch, peers };
       // The files may have changed while this start waited for a stop.
       if (!peers.isAccepted(service)) throw notStarted(changedFilesSentence);
-      await this.#awaitEarlierWatchdog(report);
       await this.#requireSafe(start.project, service);
       await this.#startDependencies(start, service.compose.service);
       report.showProgress('Creating its container');
