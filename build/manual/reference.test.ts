@@ -2,16 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { toJsonSchema } from '@valibot/to-json-schema';
-import * as prettier from 'prettier';
+import { format } from 'oxfmt';
 import { expect, test } from 'vitest';
 import { projectSchema } from '../../main/project/project-file.ts';
 import { actionNames, drillFileSchema } from '../../main/drills/file-format/drill-file.ts';
 import { describedRows, generatedSections, keysAt, keysOf, replaceSection } from './reference.ts';
 
 const pathOf = (name: string): string => fileURLToPath(new URL(`../../docs/${name}`, import.meta.url));
+const formatOptions = JSON.parse(readFileSync(new URL('../../.oxfmtrc.json', import.meta.url), 'utf8'));
 
 async function expectFile(path: string, text: string): Promise<void> {
-  const formatted = await prettier.format(text, { ...(await prettier.resolveConfig(path)), filepath: path });
+  const { code: formatted } = await format(path, text, formatOptions);
   await expect(formatted, 'run: npm run docs').toMatchFileSnapshot(path);
 }
 

@@ -1,6 +1,6 @@
-// `npm run check [-- --since REV]`: the quick check before a commit. It type-checks the whole tree, but limits Prettier
-// and oxlint to the files changed since REV, and runs only the tests related to those files. REV defaults to the commit
-// at which the branch diverged from the remote, or to HEAD if there is no remote branch.
+// `npm run check [-- --since REV]`: the quick check before a commit. It type-checks the whole tree, but limits oxlint
+// to the files changed since REV, and runs only the tests related to those files. REV defaults to the commit at which
+// the branch diverged from the remote, or to HEAD if there is no remote branch.
 import { parseArgs } from 'node:util';
 import { root } from '../root.mjs';
 import { installDependenciesIfNeeded } from '../starting/install.mjs';
@@ -9,7 +9,7 @@ import { commonCheckStages } from './shared-stages.mjs';
 import { runPlaywright, runStages, runVitest } from './stage-runner.mjs';
 
 /**
- * If the changed paths total more characters than this, Prettier and oxlint check the whole tree instead. Windows
+ * If the changed paths total more characters than this, oxlint checks the whole tree instead. Windows
  * limits a command line to 8,191 characters.
  */
 const pathListLengthMax = 7000;
@@ -27,7 +27,6 @@ const unitTests = tests.filter((file) => !specs.includes(file) && !processTests.
 
 const stages = {
   ...commonCheckStages,
-  format: () => commonCheckStages.format(paths),
   lint: () => commonCheckStages.lint(paths),
   unit: () => runVitest('unit tests', 'unit', unitTests),
   processes: () => runVitest('real processes', 'processes', processTests),

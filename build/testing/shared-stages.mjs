@@ -4,17 +4,7 @@ import { resolveDependencyScript, runCheckCommand } from './stage-runner.mjs';
 
 export const commonCheckStages = {
   build: () => runCheckCommand('build', ['build/building/build.mjs']),
-  // oxfmt is many times faster than Prettier, but lays out Svelte files differently.
-  format: async (paths, options) => {
-    await runCheckCommand('formatting (oxfmt)', [resolveDependencyScript('oxfmt'), '--check'], options);
-    const svelteFiles = paths?.filter((path) => path.endsWith('.svelte')) ?? ['**/*.svelte'];
-    if (svelteFiles.length === 0) return;
-    await runCheckCommand(
-      'formatting of Svelte files (prettier)',
-      ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level=warn', ...svelteFiles],
-      options,
-    );
-  },
+  format: (options) => runCheckCommand('formatting (oxfmt)', [resolveDependencyScript('oxfmt'), '--check'], options),
   // Check types with TypeScript 7, which is ten times faster. TypeScript 6 is installed only for tools that use its
   // API.
   types: () => runCheckCommand('types (tsc)', ['node_modules/@typescript/native/bin/tsc', '-p', '.']),

@@ -15,7 +15,7 @@ const inBackground = { isBackground: true };
 
 const stages = {
   ...commonCheckStages,
-  format: () => commonCheckStages.format(undefined, inBackground),
+  format: () => commonCheckStages.format(inBackground),
   imports: () =>
     runCheckCommand(
       'import rules (dependency-cruiser)',
