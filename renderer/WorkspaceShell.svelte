@@ -290,7 +290,8 @@
           <ClusterHeader menu={thisWorkspace ? buildWorkspaceMenu(thisWorkspace, page.workspaceActions) : []} />
         {/if}
         {#if thisWorkspace?.project && !showsRun && incident === null}
-          <ProjectBar workspace={thisWorkspace} link={thisWorkspace.project} />{/if}
+          <ProjectBar workspace={thisWorkspace} link={thisWorkspace.project} />
+        {/if}
         <OnCallBar />
         <UnfinishedJobs />
       {/if}

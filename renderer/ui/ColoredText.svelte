@@ -21,9 +21,17 @@
   );
 </script>
 
-{#each spans as span, index (index)}{#if span.kind === 'plain'}{span.text}{:else if span.kind === 'match'}<mark>
+{#each spans as span, index (index)}
+  {#if span.kind === 'plain'}
+    {span.text}
+  {:else if span.kind === 'match'}
+    <mark>
       {span.text}
-    </mark>{:else}<span class={span.kind}>{span.text}</span>{/if}{/each}
+    </mark>
+  {:else}
+    <span class={span.kind}>{span.text}</span>
+  {/if}
+{/each}
 
 <style>
   .name {

@@ -34,8 +34,13 @@
   <Button {look} onclick={copy}>{outcomeText || label}</Button>
 {:else}
   <IconButton {label} tip={outcomeText || label} onclick={copy}>
-    {#if outcome === 'copied'}<Check size={14} color="var(--ok-text)" />
-    {:else if outcome === 'refused'}<X size={14} color="var(--lost-text)" />{:else}<Copy size={14} />{/if}
+    {#if outcome === 'copied'}
+      <Check size={14} color="var(--ok-text)" />
+    {:else if outcome === 'refused'}
+      <X size={14} color="var(--lost-text)" />
+    {:else}
+      <Copy size={14} />
+    {/if}
   </IconButton>
 {/if}
 <span class="visually-hidden" aria-live="polite">{outcomeText}</span>

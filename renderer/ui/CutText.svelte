@@ -13,7 +13,9 @@
   const suffixStart = $derived(Math.max(text.lastIndexOf('-'), text.lastIndexOf('.'), text.length - suffixLengthMax));
 </script>
 
-{#if text.length < longTextLengthMin}<span class="truncate">{text}</span>{:else}
+{#if text.length < longTextLengthMin}
+  <span class="truncate">{text}</span>
+{:else}
   <!--
     This hidden copy lets screen readers read the name as one word. They would read the two spans below separately.
   -->

@@ -348,9 +348,11 @@
               <span class={column.hidesLabel ? 'visually-hidden' : 'truncate'}>{column.label}</span>
               {#if on && column.align !== 'end'}{@render arrow()}{/if}
             </button>
-          {:else}<span class={column.hidesLabel ? 'visually-hidden' : 'truncate'} data-tip={column.tip}>
+          {:else}
+            <span class={column.hidesLabel ? 'visually-hidden' : 'truncate'} data-tip={column.tip}>
               {column.label}
-            </span>{/if}
+            </span>
+          {/if}
           <!-- Resizing is an optional convenience for pointer users, so it needs no keyboard equivalent. -->
           <span
             class="handle"
@@ -410,9 +412,13 @@
                 },
               ]}
             >
-              {#if column.cell}{@render column.cell(row, column.id, visibleIds)}{:else if column.keepsEnd}<CutText
-                  text={column.text?.(row) ?? ''}
-                />{:else}{column.text?.(row) ?? ''}{/if}
+              {#if column.cell}
+                {@render column.cell(row, column.id, visibleIds)}
+              {:else if column.keepsEnd}
+                <CutText text={column.text?.(row) ?? ''} />
+              {:else}
+                {column.text?.(row) ?? ''}
+              {/if}
             </div>
           {/each}
         </div>
@@ -424,7 +430,9 @@
 
 <RowMenu bind:this={rowMenu} />
 
-{#snippet arrow()}{#if sort?.descending}<ArrowDown size={12} />{:else}<ArrowUp size={12} />{/if}{/snippet}
+{#snippet arrow()}
+  {#if sort?.descending}<ArrowDown size={12} />{:else}<ArrowUp size={12} />{/if}
+{/snippet}
 
 <style>
   .table {

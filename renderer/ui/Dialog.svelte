@@ -62,7 +62,8 @@
   }
 </script>
 
-{#if wasOpened}<Dialog.Root bind:open onOpenChange={(isOpen) => (dismissal.wasDismissed = !isOpen)}>
+{#if wasOpened}
+  <Dialog.Root bind:open onOpenChange={(isOpen) => (dismissal.wasDismissed = !isOpen)}>
     <Dialog.Portal>
       <Dialog.Overlay class="dialog-overlay" onmousedown={notePress} />
       <!--
@@ -103,7 +104,8 @@
         {/snippet}
       </Dialog.Content>
     </Dialog.Portal>
-  </Dialog.Root>{/if}
+  </Dialog.Root>
+{/if}
 
 <style>
   :global(.dialog-overlay) {

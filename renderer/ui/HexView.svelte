@@ -114,7 +114,8 @@
       <div class="row" style:transform="translateY({row * rowHeight}px)">
         <span class="address">{(base + row * bytesPerRow).toString(16).padStart(addressDigits, '0')}</span>
         <span class="bytes">
-          {#each cells as byte (byte.at)}<span
+          {#each cells as byte (byte.at)}
+            <span
               class={[
                 'byte',
                 `tint${tintOf?.(byte.at) ?? ''}`,
@@ -127,15 +128,18 @@
               data-at={byte.at}
             >
               {isMissing?.(byte.at) ? '··' : byte.hex}
-            </span>{/each}
+            </span>
+          {/each}
         </span>
         <span class="text" aria-hidden="true">
-          {#each cells as byte (byte.at)}<span
+          {#each cells as byte (byte.at)}
+            <span
               class={{ marked: rangeContains(marked, byte.at), chosen: rangeContains(chosen, byte.at) }}
               data-at={byte.at}
             >
               {byte.text}
-            </span>{/each}
+            </span>
+          {/each}
         </span>
       </div>
     {/each}

@@ -182,12 +182,15 @@
             <div {...props} role="menu" tabindex="0">
               {#if heading}<div class="menu-heading">{heading}</div>{/if}
               <!-- An ARIA menu may contain only items, so the notes have no role and serve as the menu's description. -->
-              {#if lines.length > 0}<div class="menu-notes" id="{uid}-notes">
+              {#if lines.length > 0}
+                <div class="menu-notes" id="{uid}-notes">
                   {#each lines as line}<div>{line}</div>{/each}
-                </div>{/if}
+                </div>
+              {/if}
               {@render menuRows(rows)}
             </div>
-          </div>{/snippet}
+          </div>
+        {/snippet}
       </DropdownMenu.Content>
     </DropdownMenu.Portal>
   </DropdownMenu.Root>

@@ -30,9 +30,12 @@
       {#each crumbs as crumb (crumb.href)}<a href={crumb.href}>{crumb.label}</a><span aria-hidden="true">/</span>{/each}
     </nav>
   {/if}
-  {#if section !== undefined && section !== title}<h1 class="visually-hidden">{title}</h1>
-    <span class="title" aria-hidden="true">{section}</span>{:else}
-    <h1 class={['title truncate', { mono, long: title.length >= longTextLengthMin }]}>{title}</h1>{/if}
+  {#if section !== undefined && section !== title}
+    <h1 class="visually-hidden">{title}</h1>
+    <span class="title" aria-hidden="true">{section}</span>
+  {:else}
+    <h1 class={['title truncate', { mono, long: title.length >= longTextLengthMin }]}>{title}</h1>
+  {/if}
   {#if titleButtons}<div class="title-buttons">{@render titleButtons()}</div>{/if}
   {#if tabs}<div class="tabs">{@render tabs()}</div>{/if}
   <div class="facts">{@render facts?.()}</div>

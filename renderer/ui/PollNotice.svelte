@@ -17,8 +17,7 @@
 {#if polled.refusal}<RefusalBox refusal={polled.refusal} onretry={polled.reload} />{/if}
 {#if polled.isOutdated}
   <FormWarning>
-    This may be out of date. It was last read {polled.readWallMs === null
-      ? 'on an earlier visit'
-      : `at ${formatTime(polled.readWallMs)}`}.
+    This may be out of date. It was last read
+    {polled.readWallMs === null ? 'on an earlier visit' : `at ${formatTime(polled.readWallMs)}`}.
   </FormWarning>
 {/if}

@@ -49,7 +49,9 @@
   />
   {#if value}
     <button type="button" aria-label="Clear: {label}" onclick={() => oninput('')}><X size={14} /></button>
-  {:else if main}<kbd>/</kbd>{/if}
+  {:else if main}
+    <kbd>/</kbd>
+  {/if}
 </label>
 
 <style>

@@ -30,9 +30,11 @@
       data-tip={choice.tip}
       onclick={() => onchange(choice.value)}
     >
-      {choice.label}{#if choice.count !== undefined}&nbsp;<span class="count {choice.alarm ?? ''}">
+      {choice.label}{#if choice.count !== undefined}
+        &nbsp;<span class="count {choice.alarm ?? ''}">
           {choice.count}
-        </span>{/if}
+        </span>
+      {/if}
     </button>
   {/each}
 </div>

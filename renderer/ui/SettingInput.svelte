@@ -49,7 +49,8 @@
     value={value.replaceAll('\r\n', '\n')}
     oninput={(event) => editLines(event.currentTarget.value)}
     spellcheck="false"
-    autocomplete="off"></textarea>
+    autocomplete="off"
+  ></textarea>
 {:else}
   <input
     {...attributes}

@@ -20,9 +20,11 @@
     <div class="tile {tile.tone ?? ''}" data-tip={tile.tip}>
       <dt>{tile.label}</dt>
       <dd>
-        <span class="value"><Figure value={tile.value} tone={tile.tone} /></span>{#if tile.note}<span class="note">
+        <span class="value"><Figure value={tile.value} tone={tile.tone} /></span>{#if tile.note}
+          <span class="note">
             {tile.note}
-          </span>{/if}
+          </span>
+        {/if}
       </dd>
     </div>
   {/each}

@@ -124,13 +124,15 @@
 
 {#if text || explanation}
   <div class="tooltip" role="tooltip" aria-hidden="true" bind:this={box} style:left="{left}px" style:top="{top}px">
-    {#if text}<p>{text}</p>{/if}{#if explanation}
+    {#if text}<p>{text}</p>{/if}
+    {#if explanation}
       <!-- Render the explanation as CSS generated content, so that the browser's Find in page does not match it. -->
       <div class="explanation">
         <p class="title" data-text={explanation.title}></p>
         <p data-text={explanation.text}></p>
         <p class="hint" data-text={explanation.hint}></p>
-      </div>{/if}
+      </div>
+    {/if}
   </div>
 {/if}
 

@@ -113,9 +113,11 @@
         />
       {/snippet}
       {#snippet facts()}
-        {#if report !== null}<span>
+        {#if report !== null}
+          <span>
             {check.isOutdated(check.report) ? 'findings out of date' : formatFindingCounts(report.findings)}
-          </span>{/if}
+          </span>
+        {/if}
         {#if readWallMs !== undefined}<span>read at {formatDateTimeWithoutMillis(readWallMs)}</span>{/if}
       {/snippet}
       {#snippet actions()}
@@ -142,9 +144,8 @@
       <TabPanel id={uid} current={tab}>
         <p class={['outdated', { shown: isOutdated }]} role="status">
           {#if isOutdated}
-            The cluster has changed since it was read. {tab === 'what-if'
-              ? 'Reading it again…'
-              : 'Check again to update the findings.'}
+            The cluster has changed since it was read.
+            {tab === 'what-if' ? 'Reading it again…' : 'Check again to update the findings.'}
           {/if}
         </p>
         {#if activeRequest.refusal !== null}

@@ -65,12 +65,18 @@
           suggestedBrokerId={tour.step?.suggestedBrokerId}
           onkill={tour.begin}
         />
-      {:else}<ReplicaTableToolbar /><ReplicaTable />{/if}
+      {:else}
+        <ReplicaTableToolbar /><ReplicaTable />
+      {/if}
     </section>
     {#if isNetworkShown || areEventsShown}
       <div class="side">
-        {#if isNetworkShown}<div class="panel-surface network"><NetworkPanel /></div>{/if}
-        {#if areEventsShown}<div class="panel-surface events"><EventsPanel /></div>{/if}
+        {#if isNetworkShown}
+          <div class="panel-surface network"><NetworkPanel /></div>
+        {/if}
+        {#if areEventsShown}
+          <div class="panel-surface events"><EventsPanel /></div>
+        {/if}
       </div>
     {/if}
   </div>

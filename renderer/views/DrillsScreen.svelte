@@ -109,7 +109,8 @@
     <PageBody><ProbeTab /></PageBody>
   {:else}
     <PageHead title="Drills">
-      {#snippet tabs()}<TabList
+      {#snippet tabs()}
+        <TabList
           id={uid}
           label="Drills"
           tabs={[
@@ -119,18 +120,28 @@
           ]}
           current={tab}
           onchange={(id) => router.go('drills', id === 'library' ? [] : [id])}
-        />{/snippet}
-      {#snippet actions()}{#if tab === 'library'}<LibraryActions />{:else if tab === 'services'}<ServicesActions
-            shown={serviceDrill}
-          />{/if}{/snippet}
+        />
+      {/snippet}
+      {#snippet actions()}
+        {#if tab === 'library'}
+          <LibraryActions />
+        {:else if tab === 'services'}
+          <ServicesActions shown={serviceDrill} />
+        {/if}
+      {/snippet}
     </PageHead>
     <TabPanel id={uid} current={tab}>
       {#if library.refusal}<RefusalBox refusal={library.refusal} />{/if}
       {#if runs.refusal && tab === 'library'}<RefusalBox refusal={runs.refusal} />{/if}
-      {#if tab === 'services'}<ServicesTab shown={serviceDrill} />
-      {:else if tab === 'runs'}<PageBody><RunList /></PageBody>
-      {:else if library.value}<DrillLibrary drills={library.value} runs={runs.value ?? []} />
-      {:else if !library.refusal}<EmptyState title="Loading the library…" />{/if}
+      {#if tab === 'services'}
+        <ServicesTab shown={serviceDrill} />
+      {:else if tab === 'runs'}
+        <PageBody><RunList /></PageBody>
+      {:else if library.value}
+        <DrillLibrary drills={library.value} runs={runs.value ?? []} />
+      {:else if !library.refusal}
+        <EmptyState title="Loading the library…" />
+      {/if}
     </TabPanel>
   {/if}
 </main>

@@ -121,13 +121,15 @@
 {/snippet}
 
 {#snippet inspector()}
-  {#if selected}<EventInspector
+  {#if selected}
+    <EventInspector
       event={selected}
       {events}
       grouped={selectedBurst?.events ?? []}
       onjump={jump}
       onclose={() => router.setQuery({ event: null })}
-    />{/if}
+    />
+  {/if}
 {/snippet}
 
 <main>
@@ -138,9 +140,9 @@
           ? plural(events.length, 'event')
           : `${formatCount(matchingEvents.length)} of ${plural(events.length, 'event')}`}
       </span>
-      {#if events.length >= eventsMaxOf(model.current.facts)}<span>
-          {formatCount(events.length)} are kept, elections and failures longest
-        </span>{/if}
+      {#if events.length >= eventsMaxOf(model.current.facts)}
+        <span>{formatCount(events.length)} are kept, elections and failures longest</span>
+      {/if}
       {#if selectedId !== '' && selected === null}<span>the linked event is no longer in the journal</span>{/if}
       {#if cluster.paused}<span class="paused">Paused, {plural(cluster.heldBack, 'update')} pending</span>{/if}
     {/snippet}
@@ -195,41 +197,43 @@
           keyOf={(row) => row.event.id}
           selectedKey={selectedBurst?.key ?? null}
           onselect={(row) => router.setQuery({ event: row.event.id })}
-          columns={[
-            { id: 'time', label: 'Time', width: 118, text: (row) => formatTimestamp(row.event.wallMs) },
-            {
-              id: 'since',
-              label: 'After fault',
-              width: 84,
-              align: 'end',
-              cell: sinceCell,
-              tip: 'Time since the previous kill, freeze or stop; exact',
-            },
-            { id: 'kind', label: 'Kind', width: 180, cell: kindCell },
-            {
-              id: 'sentence',
-              label: 'Description',
-              width: 320,
-              grow: true,
-              text: (row) => describeEventBurst(row.burst, model.hidden.hasTopic),
-            },
-            {
-              id: 'source',
-              label: 'Recorded by',
-              width: 100,
-              quiet: true,
-              hideable: true,
-              text: (row) => row.event.source,
-            },
-            {
-              id: 'cause',
-              label: 'Cause',
-              width: 128,
-              quiet: true,
-              hideable: true,
-              text: (row) => row.event.cause ?? '',
-            },
-          ] satisfies Column<Row>[]}
+          columns={
+            [
+              { id: 'time', label: 'Time', width: 118, text: (row) => formatTimestamp(row.event.wallMs) },
+              {
+                id: 'since',
+                label: 'After fault',
+                width: 84,
+                align: 'end',
+                cell: sinceCell,
+                tip: 'Time since the previous kill, freeze or stop; exact',
+              },
+              { id: 'kind', label: 'Kind', width: 180, cell: kindCell },
+              {
+                id: 'sentence',
+                label: 'Description',
+                width: 320,
+                grow: true,
+                text: (row) => describeEventBurst(row.burst, model.hidden.hasTopic),
+              },
+              {
+                id: 'source',
+                label: 'Recorded by',
+                width: 100,
+                quiet: true,
+                hideable: true,
+                text: (row) => row.event.source,
+              },
+              {
+                id: 'cause',
+                label: 'Cause',
+                width: 128,
+                quiet: true,
+                hideable: true,
+                text: (row) => row.event.cause ?? '',
+              },
+            ] satisfies Column<Row>[]
+          }
         >
           {#snippet empty()}
             {#if events.length === 0}

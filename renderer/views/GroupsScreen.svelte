@@ -46,11 +46,16 @@
 
     <PageBody>
       <EmptyState title={gap || omitsStopped ? `Group ${groupId} could not be loaded` : `There is no group ${groupId}`}>
-        {#if gap}The cluster did not list the {gap.what}: {gap.reason}.
-        {:else if omitsStopped}It may exist, but {stoppedGroupsReason}. Its offsets are shown by
+        {#if gap}
+          The cluster did not list the {gap.what}: {gap.reason}.
+        {:else if omitsStopped}
+          It may exist, but {stoppedGroupsReason}. Its offsets are shown by
           <span class="mono">highwater group describe</span>.
-        {:else if model.current.facts.external === null}It was deleted, or its coordinator is moving.
-        {:else}It was deleted, its coordinator is moving, or this user may not describe it.{/if}
+        {:else if model.current.facts.external === null}
+          It was deleted, or its coordinator is moving.
+        {:else}
+          It was deleted, its coordinator is moving, or this user may not describe it.
+        {/if}
         {#snippet actions()}
           <UndoOffsets {groupId} />
           <Button onclick={() => router.go('groups')}>All groups</Button>

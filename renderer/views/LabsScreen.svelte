@@ -23,6 +23,13 @@
           : 'It writes thousands of records and breaks brokers. That is possible on local clusters only.'}
       </NeedsLocal>
     </LabFrame>
-  {:else if lab === 'delivery'}<DeliveryLab />{:else if lab === 'rebalances'}<RebalanceLab
-    />{:else if lab === 'log'}<StorageLabPage />{:else}<KeySkewPage />{/if}
+  {:else if lab === 'delivery'}
+    <DeliveryLab />
+  {:else if lab === 'rebalances'}
+    <RebalanceLab />
+  {:else if lab === 'log'}
+    <StorageLabPage />
+  {:else}
+    <KeySkewPage />
+  {/if}
 </main>

@@ -34,12 +34,16 @@
 </script>
 
 <main>
-  {#if position}{#key position}<LessonView {position} {library} {whatIfRuns} />{/key}{:else}
+  {#if position}
+    {#key position}<LessonView {position} {library} {whatIfRuns} />{/key}
+  {:else}
     <ScreenHead title="Learn" />
 
     <PageBody isBare={tab === 'course' && !drill && !needsLocal}>
-      {#if tab === 'glossary'}<GlossaryPage />
-      {:else if drill}{#key drill.name}<DrillPrediction {drill} />{/key}
+      {#if tab === 'glossary'}
+        <GlossaryPage />
+      {:else if drill}
+        {#key drill.name}<DrillPrediction {drill} />{/key}
       {:else if needsLocal}
         <NeedsLocal title="Drills need a local cluster">A drill breaks brokers on purpose.</NeedsLocal>
       {:else}

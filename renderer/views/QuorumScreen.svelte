@@ -61,7 +61,11 @@
           <NeedsLocal title="Votes come from the controllers’ journals">
             For external clusters you see the leader and the log end of each node. A new leader appears as an event.
           </NeedsLocal>
-        {:else if tab === 'log'}<MetadataLog />{:else}<Elections />{/if}
+        {:else if tab === 'log'}
+          <MetadataLog />
+        {:else}
+          <Elections />
+        {/if}
       </TabPanel>
     {/if}
   </PageBody>

@@ -193,13 +193,17 @@
 
 {#snippet apiCell(row: RequestView)}
   <span class="api truncate">{row.api}</span><span class="version">v{row.apiVersion}</span>
-  {#if row.retryOf !== null}<span class="retry" role="img" aria-label="retried" data-tip="Retry of a failed request">
+  {#if row.retryOf !== null}
+    <span class="retry" role="img" aria-label="retried" data-tip="Retry of a failed request">
       <Repeat size={12} />
-    </span>{/if}
+    </span>
+  {/if}
 {/snippet}
-{#snippet outcomeCell(row: RequestView)}<span class={['truncate', { lost: isFailed(row) }]}>
+{#snippet outcomeCell(row: RequestView)}
+  <span class={['truncate', { lost: isFailed(row) }]}>
     {describeRequestOutcome(row)}
-  </span>{/snippet}
+  </span>
+{/snippet}
 {#snippet barCell(row: RequestView)}<RequestBar request={row} {fromMs} {toMs} />{/snippet}
 
 {#snippet details()}
@@ -258,9 +262,9 @@
       tip="Requests sent by Highwater’s own screens"
       onchange={(on) => router.setQuery({ app: on ? 'shown' : null })}
     />
-    {#if isFiltered}<Button size="small" look="quiet" onclick={() => router.setQuery(clearFilters)}>
-        Clear filters
-      </Button>{/if}
+    {#if isFiltered}
+      <Button size="small" look="quiet" onclick={() => router.setQuery(clearFilters)}>Clear filters</Button>
+    {/if}
   </Toolbar>
   <SplitPane label="Request panel width" bind:size={detailsWidth} least={320} second={selected ? details : undefined}>
     {#snippet first()}
@@ -285,9 +289,9 @@
           {#snippet empty()}
             {#if isFiltered}
               <EmptyState title="No request matches">
-                {#snippet actions()}<Button onclick={() => router.setQuery(clearFilters)}>
-                    Clear filters
-                  </Button>{/snippet}
+                {#snippet actions()}
+                  <Button onclick={() => router.setQuery(clearFilters)}>Clear filters</Button>
+                {/snippet}
               </EmptyState>
             {:else}
               <EmptyState title="No requests yet">
@@ -326,7 +330,8 @@
       <Button
         size="small"
         onclick={() =>
-          saveFile('highwater-requests.json', 'application/json', JSON.stringify(matchingRequests, null, 2))}
+          saveFile('highwater-requests.json', 'application/json', JSON.stringify(matchingRequests, null, 2))
+        }
       >
         <Download size={14} /> Export {formatCount(matchingRequests.length)}
       </Button>
@@ -341,17 +346,17 @@
           : `${formatCount(matchingRequests.length)} of ${plural(feed.requests.length, 'request')}`}
       </span>
       {#if feed.dropped > 0}<span>{formatCount(feed.dropped)} older ones dropped</span>{/if}
-      {#if unlisted > 0}<span
-          class="paused"
-          data-tip="Counted in the table of clients. Those with errors are listed first."
-        >
+      {#if unlisted > 0}
+        <span class="paused" data-tip="Counted in the table of clients. Those with errors are listed first.">
           {formatCount(unlisted)} not listed: too many at once, or undecodable
-        </span>{/if}
-      {#if matchingRequests.length > listed.length}<span role="status">
-          {formatCount(matchingRequests.length - listed.length)} newer {isHovered
-            ? 'pending while you hover over the list'
-            : 'at the top of the list'}
-        </span>{/if}
+        </span>
+      {/if}
+      {#if matchingRequests.length > listed.length}
+        <span role="status">
+          {formatCount(matchingRequests.length - listed.length)} newer
+          {isHovered ? 'pending while you hover over the list' : 'at the top of the list'}
+        </span>
+      {/if}
       {#if cluster.paused}<span class="paused">Paused: nothing is recorded</span>{/if}
     {/snippet}
     <HeldMessages requests={feed.requests} />
@@ -371,11 +376,16 @@
           bootstrap={model.current.facts.bootstrap}
           onchoose={(key) => router.setQuery({ client: key })}
         />
-        {#if feed.clientCount > feed.clients.length}<p class="caption capped">
+        {#if feed.clientCount > feed.clients.length}
+          <p class="caption capped">
             The {formatCount(feed.clients.length)} busiest clients of {formatCount(feed.clientCount)}.
-          </p>{/if}
+          </p>
+        {/if}
       {/snippet}
-      {#snippet second()}{#if comparedWith === ''}{@render list()}{:else}
+      {#snippet second()}
+        {#if comparedWith === ''}
+          {@render list()}
+        {:else}
           <ClientComparison
             {clients}
             requests={feed.continuousRequests}
@@ -383,7 +393,8 @@
             onchoose={([client, other]) => router.setQuery({ client, with: other })}
             onclose={() => router.setQuery({ with: null })}
           />
-        {/if}{/snippet}
+        {/if}
+      {/snippet}
     </SplitPane>
   </PageBody>
 </main>

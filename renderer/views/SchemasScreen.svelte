@@ -29,14 +29,19 @@
       <EmptyState
         title={isExternal ? 'No schema registry is known for this cluster' : 'This cluster has no schema registry'}
       >
-        {#if isExternal}Disconnect, add the registry in the connection settings, and reconnect.
-        {:else}A registry stores Avro, Protobuf and JSON schemas for your clients. It starts without restarting the
-          brokers.{/if}
+        {#if isExternal}
+          Disconnect, add the registry in the connection settings, and reconnect.
+        {:else}
+          A registry stores Avro, Protobuf and JSON schemas for your clients. It starts without restarting the brokers.
+        {/if}
         {#snippet actions()}
-          {#if isExternal}<Button onclick={() => router.go('workspaces')}>All clusters</Button>
-          {:else}<Button look="primary" disabled={isEnabling} onclick={() => void enable()}>
+          {#if isExternal}
+            <Button onclick={() => router.go('workspaces')}>All clusters</Button>
+          {:else}
+            <Button look="primary" disabled={isEnabling} onclick={() => void enable()}>
               {isEnabling ? 'Enabling…' : 'Enable schema registry'}
-            </Button>{/if}
+            </Button>
+          {/if}
         {/snippet}
       </EmptyState>
     </PageBody>

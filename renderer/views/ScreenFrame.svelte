@@ -84,8 +84,11 @@
 </script>
 
 {#snippet heading()}
-  {#if findCurrentTab(router.route)}<ScreenHead title={entry.label} />
-  {:else}<PageHead title={entry.label} />{/if}
+  {#if findCurrentTab(router.route)}
+    <ScreenHead title={entry.label} />
+  {:else}
+    <PageHead title={entry.label} />
+  {/if}
 {/snippet}
 
 <div class={['frame', { old: isOutdated }]}>
@@ -102,7 +105,9 @@
         {@render heading()}
         <PageBody><NeedsLocal title="{entry.label} need a local cluster">{needsLocal}</NeedsLocal></PageBody>
       </main>
-    {:else if View}<View />{:else}
+    {:else if View}
+      <View />
+    {:else}
       <main aria-busy="true">
         {@render heading()}
         <p class="waiting caption">Loading {entry.label}…</p>

@@ -125,10 +125,12 @@
             isStill={cluster.freshness !== 'live' || cluster.rest.isResting}
           />
         {/key}
-        {#if isCut}<footer>
+        {#if isCut}
+          <footer>
             {formatShare(shown.topics.length, shown.matching.topics, 'topic')},
             {formatShare(shown.clients.length, shown.matching.clients, 'client')}. Filter by name to see the others.
-          </footer>{/if}
+          </footer>
+        {/if}
       {/if}
     {:else if search !== '' || filter.isAffectedOnly}
       <EmptyState title={filter.isAffectedOnly ? 'No affected client was found' : `Nothing matches “${search}”`}>
@@ -141,13 +143,15 @@
     {:else}
       <EmptyState title={noTopicsTitle(model.current.facts)}>
         Your services and their topics appear here as soon as they use the cluster.
-        {#snippet actions()}<Button look="primary" onclick={() => (screen.connectClientOpen = true)}>
-            Connect a client
-          </Button>{/snippet}
+        {#snippet actions()}
+          <Button look="primary" onclick={() => (screen.connectClientOpen = true)}>Connect a client</Button>
+        {/snippet}
       </EmptyState>
     {/if}
   </PageBody>
-  {#if selected}{#key selected.id}<ServiceBar client={selected} onclose={() => toggle(selected)} />{/key}{/if}
+  {#if selected}
+    {#key selected.id}<ServiceBar client={selected} onclose={() => toggle(selected)} />{/key}
+  {/if}
 </main>
 <ServiceConsentDialog />
 

@@ -27,10 +27,9 @@
       {#each [1, 2, 3] as card (card)}<div class="bone"></div>{/each}
     </div>
     <div class="lines">
-      {#each [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] as line (line)}<div
-          class="bone"
-          style:opacity={1 - line * 0.09}
-        ></div>{/each}
+      {#each [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] as line (line)}
+        <div class="bone" style:opacity={1 - line * 0.09}></div>
+      {/each}
     </div>
   </div>
   <p role="status">

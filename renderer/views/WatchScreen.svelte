@@ -64,8 +64,11 @@
     </PageHead>
 
     <PageBody>
-      {#if list.refusal}<RefusalBox refusal={list.refusal} onretry={load} />
-      {:else if list.value}<WatchList runs={list.value.runs} />{/if}
+      {#if list.refusal}
+        <RefusalBox refusal={list.refusal} onretry={load} />
+      {:else if list.value}
+        <WatchList runs={list.value.runs} />
+      {/if}
     </PageBody>
   {/if}
 </main>

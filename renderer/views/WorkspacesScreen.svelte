@@ -48,9 +48,11 @@
   <PageHead title="Clusters">
     {#snippet facts()}
       <span>{plural(list.length, 'cluster')}, {running.length} running on this machine</span>
-      {#if memory > 0}<span class="caption" data-tip="Resident memory of all broker processes (sampled)">
+      {#if memory > 0}
+        <span class="caption" data-tip="Resident memory of all broker processes (sampled)">
           {formatBytes(memory)} memory
-        </span>{/if}
+        </span>
+      {/if}
     {/snippet}
     {#snippet actions()}
       {#if window.highwater}
@@ -79,7 +81,9 @@
       <div class="recovered" role="status"><StateGlyph shape="triangle" tone="degraded" />{notice}</div>
     {/each}
     {#if workspaces.list === null}
-      {#if workspaces.refusal}<div class="refused"><RefusalBox refusal={workspaces.refusal} /></div>{/if}
+      {#if workspaces.refusal}
+        <div class="refused"><RefusalBox refusal={workspaces.refusal} /></div>
+      {/if}
     {:else if list.length === 0}
       <EmptyState title="No clusters yet">
         A cluster is a few real brokers on this machine, with its own data directory.

@@ -35,10 +35,13 @@
 
 {#snippet nameCell(row: Row)}
   {const route = $derived(routeForAffectedItem(row))}
-  {#if route === null}<span class="truncate">{row.name}</span>
-  {:else}<a class="truncate" tabindex="-1" href={router.href(...route)} onclick={(event) => event.stopPropagation()}>
+  {#if route === null}
+    <span class="truncate">{row.name}</span>
+  {:else}
+    <a class="truncate" tabindex="-1" href={router.href(...route)} onclick={(event) => event.stopPropagation()}>
       {row.name}
-    </a>{/if}
+    </a>
+  {/if}
 {/snippet}
 
 {#if list !== undefined}

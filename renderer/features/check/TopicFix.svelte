@@ -40,7 +40,8 @@
   }
 </script>
 
-{#if planned.refusal}<div><RefusalBox refusal={planned.refusal} onretry={plan} /></div>
+{#if planned.refusal}
+  <div><RefusalBox refusal={planned.refusal} onretry={plan} /></div>
 {:else if planned.value}
   {const { shape, fix } = $derived(planned.value)}
   {#if fixedTopics.length === 0}

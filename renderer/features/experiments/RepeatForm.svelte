@@ -73,23 +73,27 @@
 </script>
 
 <DialogForm submit="Repeat the failure" danger disabled={plan === null} onsubmit={repeat} {onclose}>
-  {#if plan === null && planned.refusal}<RefusalBox refusal={planned.refusal} />
-  {:else if plan === null}<p role="status">Reading the cluster…</p>
+  {#if plan === null && planned.refusal}
+    <RefusalBox refusal={planned.refusal} />
+  {:else if plan === null}
+    <p role="status">Reading the cluster…</p>
   {:else}
     <p>
-      Broker {plan.brokerId} leads partition {plan.partition} of {plan.topic}. It will be {describeRepetition(
-        plan.failures,
-      )}. This is a real failure of your cluster.
+      Broker {plan.brokerId} leads partition {plan.partition} of {plan.topic}. It will be
+      {describeRepetition(plan.failures)}. This is a real failure of your cluster.
     </p>
-    {#if plan.producers.some(({ risk }) => risk === 'loss')}<FormWarning>
-        Acknowledged records may be lost in this repetition.
-      </FormWarning>{/if}
-    {#if plan.losesQuorum}<FormWarning>
-        Without this broker, the controllers have no quorum, which affects every topic.
-      </FormWarning>{/if}
-    {#if plan.producers.length === 0}<p>
-        The brokers see no {'producer' in plan ? 'other running producer' : 'running producer'} of yours on the affected topics.
-      </p>{/if}
+    {#if plan.producers.some(({ risk }) => risk === 'loss')}
+      <FormWarning>Acknowledged records may be lost in this repetition.</FormWarning>
+    {/if}
+    {#if plan.losesQuorum}
+      <FormWarning>Without this broker, the controllers have no quorum, which affects every topic.</FormWarning>
+    {/if}
+    {#if plan.producers.length === 0}
+      <p>
+        The brokers see no {'producer' in plan ? 'other running producer' : 'running producer'} of yours on the affected
+        topics.
+      </p>
+    {/if}
     {#each groups as { title, isSevere, names } (title)}
       <details open={isSevere || names.length <= unfoldedNamesMax}>
         <summary class={{ severe: isSevere }}>{title} ({names.length})</summary>

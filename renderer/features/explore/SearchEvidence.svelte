@@ -20,19 +20,25 @@
           <ResultMark state="pending" />
           {formatMeasureLabel(statement.measure)}: still being checked.
         </p>
-      {:else}<p><ResultMark state={statement.state} /> <StatementText {statement} /></p>{/if}
+      {:else}
+        <p><ResultMark state={statement.state} /> <StatementText {statement} /></p>
+      {/if}
     {/each}
   </Card>
 {/if}
 {#if result.unavoidable.length > 0}
   <Card title={result.unavoidableHeading ?? unavoidableHeading}>
-    {#each result.unavoidable as statement, index (index)}<p class="quiet"><StatementText {statement} /></p>{/each}
+    {#each result.unavoidable as statement, index (index)}
+      <p class="quiet"><StatementText {statement} /></p>
+    {/each}
   </Card>
 {/if}
 <details>
   <summary>All results{isRunning ? ' so far' : `: ${result.progress}`}</summary>
   <Card>
-    {#each result.warnings as statement, index (index)}<p><StatementText {statement} /></p>{/each}
+    {#each result.warnings as statement, index (index)}
+      <p><StatementText {statement} /></p>
+    {/each}
     {#if result.costs.length > 0}<p class="quiet">Cost of the fix: {result.costs.join(' ')}</p>{/if}
     <SearchTable table={result.table} />
   </Card>

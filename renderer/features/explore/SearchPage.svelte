@@ -22,6 +22,8 @@
 </script>
 
 <PageHead title={result?.title ?? 'Find what breaks it'} crumbs={[crumb]}>
-  {#snippet facts()}{#if result}<span>Find what breaks it</span>{/if}{/snippet}
+  {#snippet facts()}
+    {#if result}<span>Find what breaks it</span>{/if}
+  {/snippet}
 </PageHead>
 <SearchView {run} result={result ?? null} endedWallMs={run?.endedWallMs ?? null} />

@@ -30,8 +30,11 @@
     of={trials.length}
     text="{run.state === 'canceled' ? 'Canceled. ' : ''}{progress}"
   />
-  {#if run.state === 'running'}<Button size="small" onclick={() => run.cancel()}>Cancel</Button>
-  {:else}<Button size="small" onclick={() => void run.start()}>Continue</Button>{/if}
+  {#if run.state === 'running'}
+    <Button size="small" onclick={() => run.cancel()}>Cancel</Button>
+  {:else}
+    <Button size="small" onclick={() => void run.start()}>Continue</Button>
+  {/if}
 </div>
 
 <style>

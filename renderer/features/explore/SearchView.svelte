@@ -55,16 +55,22 @@
     <div class="verdict" role="group" aria-label="Verdict">
       <div class="head">
         <h2 aria-live="polite">
-          {#if isPending}<ResultMark state="pending" size={19} /> Trying failures, alone and in pairs…
+          {#if isPending}
+            <ResultMark state="pending" size={19} /> Trying failures, alone and in pairs…
           {:else if result}
             <ResultMark state={isOutdated ? 'outdated' : result.verdict.state} size={19} />
             {result.verdict.sentence}
-          {:else}There is no verdict yet.{/if}
+          {:else}
+            There is no verdict yet.
+          {/if}
         </h2>
         {@render controls?.()}
       </div>
-      {#if result?.cause}<p>{isOutdated ? 'At that time: ' : ''}{result.cause}</p>
-      {:else if result?.warnings[0]}<p><StatementText statement={result.warnings[0]} /></p>{/if}
+      {#if result?.cause}
+        <p>{isOutdated ? 'At that time: ' : ''}{result.cause}</p>
+      {:else if result?.warnings[0]}
+        <p><StatementText statement={result.warnings[0]} /></p>
+      {/if}
       {#if uncoveredRisks}<p class="warning">{uncoveredRisks}</p>{/if}
       {#if caveats}<p class="small">{caveats}</p>{/if}
     </div>
@@ -83,9 +89,11 @@
     <div class="conditions">
       <p class="small">{result.load}</p>
       {@render chips?.()}
-      {#if endedWallMs !== null}<span role="status">
+      {#if endedWallMs !== null}
+        <span role="status">
           <Chip>Simulated at {formatDateTimeWithoutMillis(endedWallMs)}</Chip>
-        </span>{/if}
+        </span>
+      {/if}
     </div>
     <SearchEvidence {result} {isRunning} />
   {/if}

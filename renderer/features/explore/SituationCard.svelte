@@ -32,7 +32,8 @@
   <dl class={isOutdated ? '' : state}>
     <dt>{name}</dt>
     <dd>
-      {#if figure === undefined}<span>{isRunning ? 'Simulating…' : text}</span>
+      {#if figure === undefined}
+        <span>{isRunning ? 'Simulating…' : text}</span>
       {:else}
         {#if paused.length > 0}
           <Chip

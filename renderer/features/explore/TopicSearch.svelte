@@ -173,8 +173,10 @@
   {/snippet}
   {#snippet notices()}
     {#if refusal}<RefusalBox {refusal} onretry={reading.reload} />{/if}
-    {#if isReading}<p role="status">Reading the cluster…</p>
-    {:else if result && isApplying}<p role="status">Applying the fix, and waiting until the cluster reports it…</p>
+    {#if isReading}
+      <p role="status">Reading the cluster…</p>
+    {:else if result && isApplying}
+      <p role="status">Applying the fix, and waiting until the cluster reports it…</p>
     {:else if result && status === 'changed'}
       <FormWarning>
         This result is out of date, because the topic, the cluster or the preset has changed. Run it again.

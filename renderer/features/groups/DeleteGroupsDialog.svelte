@@ -46,9 +46,11 @@
       if (!open) onclose();
     }
   }
-  title={deleted.length === 0
-    ? 'No selected group can be deleted'
-    : `Delete ${isSingle ? `group ${nameAll(deleted)}` : plural(deleted.length, 'group')}?`}
+  title={
+    deleted.length === 0
+      ? 'No selected group can be deleted'
+      : `Delete ${isSingle ? `group ${nameAll(deleted)}` : plural(deleted.length, 'group')}?`
+  }
   width={460}
 >
   <DialogForm
@@ -70,7 +72,9 @@
           {plural(offsets.length, 'committed offset')} will be deleted{topics.length === 0
             ? ''
             : `, in ${formatShortList(topics, namesMax)}`}.
-          {#if unreadCount > 0}The offsets of {plural(unreadCount, 'group')} could not be read, so there may be more.{/if}
+          {#if unreadCount > 0}
+            The offsets of {plural(unreadCount, 'group')} could not be read, so there may be more.
+          {/if}
           {unseenOffsets}
         </li>
         {#if mayBeRead.length > 0}
@@ -81,9 +85,9 @@
         {/if}
         <li>
           A consumer that rejoins starts according to its offset reset policy, so it reads records again or skips them.
-          {#if hasShareGroup}A share group loses its acknowledgements, and follows <span class="mono">
-              share.auto.offset.reset
-            </span>.{/if}
+          {#if hasShareGroup}
+            A share group loses its acknowledgements, and follows <span class="mono">share.auto.offset.reset</span>.
+          {/if}
         </li>
         <li>
           {isSingle && !hasShareGroup

@@ -220,9 +220,11 @@
       {group.areMembersHidden === true ? 'members hidden from this login' : plural(group.members.length, 'member')}
     </span>
     {#if tab !== 'lag'}<span>lag {lagText(group)}</span>{/if}
-    {#if drainText !== unknownValueText}<span data-tip="Lag divided by (consume rate − produce rate); estimated">
+    {#if drainText !== unknownValueText}
+      <span data-tip="Lag divided by (consume rate − produce rate); estimated">
         {drainText}
-      </span>{/if}
+      </span>
+    {/if}
     <span data-tip={statusStyle.meaning}>membership <span>{statusStyle.word}</span></span>
     <span>generation {formatCount(group.generation)}</span>
     <span>coordinator broker {group.coordinator}</span>
@@ -234,18 +236,21 @@
   {#if group.lastIncident}<GroupIncident incident={group.lastIncident} />{/if}
   <GroupReset {groupId} version={offsetsVersion} />
   <TabPanel id={uid} current={tab}>
-    {#if tab === 'members'}<GroupMembers {group} />
-    {:else if tab === 'rebalances' && isPolled}<GroupMemberChanges {events} />
-    {:else if tab === 'rebalances'}<GroupRebalances {history} />
-    {:else}<GroupLag {group} />{/if}
+    {#if tab === 'members'}
+      <GroupMembers {group} />
+    {:else if tab === 'rebalances' && isPolled}
+      <GroupMemberChanges {events} />
+    {:else if tab === 'rebalances'}
+      <GroupRebalances {history} />
+    {:else}
+      <GroupLag {group} />
+    {/if}
   </TabPanel>
 </PageBody>
 
-{#if resetOpen}<ResetOffsetsDialog
-    bind:open={() => resetOpen, openReset}
-    {group}
-    skip={parseSkip(router.query('skip'))}
-  />{/if}
+{#if resetOpen}
+  <ResetOffsetsDialog bind:open={() => resetOpen, openReset} {group} skip={parseSkip(router.query('skip'))} />
+{/if}
 <Dialog
   changesCluster
   bind:open={deletionOpen}
@@ -266,10 +271,8 @@
       {:else}
         <li>
           {plural(deletionImpact.partitions, 'committed offset')}
-          will be deleted{deletion?.topic ? `; offsets for other topics are kept` : ''}. “Undo” restores {deletionImpact.partitions ===
-          1
-            ? 'it'
-            : 'them'} as long as no consumer has joined.
+          will be deleted{deletion?.topic ? `; offsets for other topics are kept` : ''}. “Undo” restores
+          {deletionImpact.partitions === 1 ? 'it' : 'them'} as long as no consumer has joined.
         </li>
         {const unseenOffsets = $derived(deletion?.topic ? null : warnAboutUnseenOffsets(model.current.facts))}
         {#if unseenOffsets !== null}<li>{unseenOffsets}</li>{/if}

@@ -123,9 +123,11 @@
     <StateGlyph shape="triangle" tone="degraded" size={10} /><span class="deleted truncate">
       {formatCount(row.deletedUnread)} deleted
     </span>
-  {:else if row.lag !== null && row.lag > 0}<span class="bar" aria-hidden="true">
+  {:else if row.lag !== null && row.lag > 0}
+    <span class="bar" aria-hidden="true">
       <i style:width="{(row.lag / highestLag) * 100}%"></i>
-    </span>{/if}
+    </span>
+  {/if}
   {#if row.isBeyondEnd !== true}<span>{formatCount(row.lag)}</span>{/if}
 {/snippet}
 {#snippet sparklineCell(row: GroupPartitionRow)}
@@ -148,15 +150,14 @@
       value={view}
       onchange={(next) => router.setQuery({ view: next === 'picture' ? null : next })}
     />
-    {#if view === 'picture'}<StageFocus
-        label="Topic in the picture"
-        {topics}
-        {topic}
-        onchange={(name) => router.setQuery({ topic: name })}
-      />{/if}
+    {#if view === 'picture'}
+      <StageFocus label="Topic in the picture" {topics} {topic} onchange={(name) => router.setQuery({ topic: name })} />
+    {/if}
   </div>
 {/if}
-{#if view === 'picture'}<LiveConsumers {group} {topic} hrefOf={unreadHref} />{:else}
+{#if view === 'picture'}
+  <LiveConsumers {group} {topic} hrefOf={unreadHref} />
+{:else}
   <div class="charts">
     <TimeChart
       label="Lag over the last five minutes"
@@ -193,73 +194,75 @@
     bind:sort
     keyOf={(row) => row.key}
     onopen={(row) => router.go('messages', [row.topic], unreadQuery(row))}
-    columns={[
-      { id: 'owner', label: 'Member', width: 190, text: ownerText, cell: memberCell, sortBy: (row) => row.owner },
-      {
-        id: 'partition',
-        label: 'Partition',
-        width: 160,
-        grow: true,
-        tip: 'Each row opens the partition’s first unread record',
-        text: (row) => row.key,
-        cell: partitionCell,
-        sortBy: (row) => row.key,
-      },
-      {
-        id: 'committed',
-        label: isShareGroup ? 'Start offset' : 'Committed',
-        width: 100,
-        align: 'end',
-        tip: 'From the group’s coordinator; exact',
-        text: (row) => formatCount(getGroupPosition(row)),
-        sortBy: getGroupPosition,
-      },
-      {
-        id: 'end',
-        label: 'Log end',
-        width: 100,
-        align: 'end',
-        tip: 'From the partition’s leader; exact. ≥ means that the leader’s last report is outdated',
-        text: formatLogEnd,
-        sortBy: (row) => getDisplayedLogEnd(row).offset,
-      },
-      {
-        id: 'trail',
-        label: 'Lag over time',
-        width: 130,
-        cell: sparklineCell,
-        hideable: true,
-        tip: `The last ${samplingText}; one scale for all partitions`,
-      },
-      { id: 'lag', label: 'Lag', width: 160, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
-      {
-        id: 'behind',
-        label: 'Time behind',
-        width: 104,
-        align: 'end',
-        tip: timeLagTooltip,
-        text: (row) => formatTimeBehind(timesByKey.get(row.key)),
-        sortBy: (row) => timesByKey.get(row.key)?.timeBehindMs ?? null,
-      },
-      {
-        id: 'expiry',
-        label: 'Until deletion',
-        width: 116,
-        align: 'end',
-        tip: timeUntilDeletionTip,
-        text: (row) => formatTimeUntilRecordDeletion(timesByKey.get(row.key)),
-      },
-      {
-        id: 'peak',
-        hideable: true,
-        label: 'Peak',
-        width: 90,
-        align: 'end',
-        tip: `Maximum of the last ${samplingText}`,
-        text: (row) => formatCount(peakOf(row)),
-        sortBy: peakOf,
-      },
-    ] satisfies Column<GroupPartitionRow>[]}
+    columns={
+      [
+        { id: 'owner', label: 'Member', width: 190, text: ownerText, cell: memberCell, sortBy: (row) => row.owner },
+        {
+          id: 'partition',
+          label: 'Partition',
+          width: 160,
+          grow: true,
+          tip: 'Each row opens the partition’s first unread record',
+          text: (row) => row.key,
+          cell: partitionCell,
+          sortBy: (row) => row.key,
+        },
+        {
+          id: 'committed',
+          label: isShareGroup ? 'Start offset' : 'Committed',
+          width: 100,
+          align: 'end',
+          tip: 'From the group’s coordinator; exact',
+          text: (row) => formatCount(getGroupPosition(row)),
+          sortBy: getGroupPosition,
+        },
+        {
+          id: 'end',
+          label: 'Log end',
+          width: 100,
+          align: 'end',
+          tip: 'From the partition’s leader; exact. ≥ means that the leader’s last report is outdated',
+          text: formatLogEnd,
+          sortBy: (row) => getDisplayedLogEnd(row).offset,
+        },
+        {
+          id: 'trail',
+          label: 'Lag over time',
+          width: 130,
+          cell: sparklineCell,
+          hideable: true,
+          tip: `The last ${samplingText}; one scale for all partitions`,
+        },
+        { id: 'lag', label: 'Lag', width: 160, align: 'end', cell: lagCell, sortBy: (row) => row.lag },
+        {
+          id: 'behind',
+          label: 'Time behind',
+          width: 104,
+          align: 'end',
+          tip: timeLagTooltip,
+          text: (row) => formatTimeBehind(timesByKey.get(row.key)),
+          sortBy: (row) => timesByKey.get(row.key)?.timeBehindMs ?? null,
+        },
+        {
+          id: 'expiry',
+          label: 'Until deletion',
+          width: 116,
+          align: 'end',
+          tip: timeUntilDeletionTip,
+          text: (row) => formatTimeUntilRecordDeletion(timesByKey.get(row.key)),
+        },
+        {
+          id: 'peak',
+          hideable: true,
+          label: 'Peak',
+          width: 90,
+          align: 'end',
+          tip: `Maximum of the last ${samplingText}`,
+          text: (row) => formatCount(peakOf(row)),
+          sortBy: peakOf,
+        },
+      ] satisfies Column<GroupPartitionRow>[]
+    }
   />
 {/if}
 

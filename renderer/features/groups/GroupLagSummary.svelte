@@ -85,7 +85,9 @@
 </section>
 {#if warnings.length > 0 || group.missedRecords}
   <ul aria-label="Lag warnings">
-    {#if group.missedRecords}<li><MissedRecords groupId={group.groupId} missed={group.missedRecords} /></li>{/if}
+    {#if group.missedRecords}
+      <li><MissedRecords groupId={group.groupId} missed={group.missedRecords} /></li>
+    {/if}
     {#each warnings as warning, index (index)}
       <li><StateGlyph shape="triangle" tone="degraded" />{warning}</li>
     {/each}

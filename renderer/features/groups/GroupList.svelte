@@ -143,7 +143,9 @@
     </span>
   {:else if group.judgment?.cause === 'caught-up-where-visible'}
     <span class="truncate" data-tip={explainGroupStatus(group)}>Caught up (visible topics)</span>
-  {:else}<span data-tip={explainGroupStatus(group) ?? unknownLagStatusTooltip}>{unknownValueText}</span>{/if}
+  {:else}
+    <span data-tip={explainGroupStatus(group) ?? unknownLagStatusTooltip}>{unknownValueText}</span>
+  {/if}
 {/snippet}
 {#snippet lagCell(group: GroupView)}
   {const warning = $derived(listLagWarnings(group).join(' '))}
@@ -177,15 +179,21 @@
 {/snippet}
 
 <PageHead title="Consumer groups">
-  {#snippet facts()}<span>{plural(model.listed.groups.length, 'group')}</span>{#if hiddenCount > 0 && text === ''}<a
+  {#snippet facts()}
+    <span>{plural(model.listed.groups.length, 'group')}</span>{#if hiddenCount > 0 && text === ''}
+      <a
         class="caption"
         href={router.href('groups', [], { q: 'drill-' })}
         data-tip="Show the groups of finished drills"
       >
         {plural(hiddenCount, 'hidden group')}
-      </a>{/if}{#if omission}<span>{omission}</span>{:else if isPartial}<span>
-        the list covers the groups and topics that this login can see
-      </span>{/if}{/snippet}
+      </a>
+    {/if}{#if omission}
+      <span>{omission}</span>
+    {:else if isPartial}
+      <span>the list covers the groups and topics that this login can see</span>
+    {/if}
+  {/snippet}
   {#snippet actions()}
     {#if quickRejoin !== undefined}
       <Switch
@@ -251,119 +259,128 @@
       },
     ]}
     onopen={(group) => router.go('groups', [group.groupId])}
-    columns={[
-      {
-        id: 'mark',
-        label: 'Select',
-        hidesLabel: true,
-        width: 36,
-        cell: markCell,
-        tip: 'x selects the group, so that several can be deleted together',
-      },
-      { id: 'name', label: 'Group', width: nameWidth, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
-      {
-        id: 'topics',
-        hideable: true,
-        label: 'Topics',
-        width: 130,
-        grow: true,
-        cell: topicsCell,
-        sortBy: (group) => listGroupTopics(group).join(),
-      },
-      {
-        id: 'status',
-        label: 'Progress',
-        width: mayHideTopics ? 184 : 128,
-        cell: statusCell,
-        sortBy: (group) => lagStatusSortRank(group.status),
-      },
-      { id: 'state', hideable: true, label: 'Membership', width: 112, cell: stateCell, sortBy: (group) => group.state },
-      {
-        id: 'members',
-        hideable: true,
-        label: 'Members',
-        width: 84,
-        align: 'end',
-        text: (group) => formatCount(group.areMembersHidden === true ? null : group.members.length),
-        sortBy: (group) => group.members.length,
-      },
-      {
-        id: 'partitions',
-        label: 'Partitions',
-        width: 90,
-        align: 'end',
-        hideable: true,
-        text: (group) => formatCount(group.areMembersHidden === true ? null : group.partitions.length),
-        sortBy: (group) => group.partitions.length,
-      },
-      {
-        id: 'lag',
-        label: 'Lag',
-        width: 100,
-        align: 'end',
-        tip: 'Records between the committed offsets and the log ends; exact, from coordinator and leaders',
-        cell: lagCell,
-        sortBy: sumKnownLag,
-      },
-      {
-        id: 'behind',
-        label: 'Time behind',
-        width: 104,
-        align: 'end',
-        tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag, and first for those with a consumer`,
-        text: timeBehindText,
-        sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimesOf(group)?.timeBehindMs ?? null)),
-      },
-      {
-        id: 'consumed',
-        label: 'Consumed /s',
-        hideable: true,
-        width: 100,
-        align: 'end',
-        tip: 'Rate at which the committed offsets advance; sampled',
-        text: (group) => perSecond(sampleOf(group)?.consumedPerSecond),
-        sortBy: (group) => sampleOf(group)?.consumedPerSecond ?? null,
-      },
-      {
-        id: 'produced',
-        label: 'Produced /s',
-        hideable: true,
-        width: 100,
-        align: 'end',
-        tip: 'Write rate of the partitions that the group reads, over 5 s; sampled',
-        text: (group) => perSecond(sampleOf(group)?.producedPerSecond),
-        sortBy: (group) => sampleOf(group)?.producedPerSecond ?? null,
-      },
-      {
-        id: 'drain',
-        label: 'Time to drain',
-        width: 120,
-        align: 'end',
-        tip: 'Lag right after a commit, divided by (consume rate − produce rate); estimated',
-        text: (group) =>
-          group.areMembersHidden === true || group.judgment?.coverage === 'old'
-            ? unknownValueText
-            : formatTimeToDrain(sampleOf(group), group.members.length),
-        sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
-      },
-      {
-        id: 'generation',
-        label: 'Generation',
-        width: 90,
-        align: 'end',
-        hideable: true,
-        text: (group) => formatCount(group.generation),
-        sortBy: (group) => group.generation,
-      },
-      {
-        id: 'coordinator',
-        label: 'Coordinator',
-        width: 100,
-        quiet: true,
-        hideable: true,
-        text: (group) => `broker ${group.coordinator}`,
-      },
-    ] satisfies Column<GroupView>[]}
+    columns={
+      [
+        {
+          id: 'mark',
+          label: 'Select',
+          hidesLabel: true,
+          width: 36,
+          cell: markCell,
+          tip: 'x selects the group, so that several can be deleted together',
+        },
+        { id: 'name', label: 'Group', width: nameWidth, grow: true, cell: nameCell, sortBy: (group) => group.groupId },
+        {
+          id: 'topics',
+          hideable: true,
+          label: 'Topics',
+          width: 130,
+          grow: true,
+          cell: topicsCell,
+          sortBy: (group) => listGroupTopics(group).join(),
+        },
+        {
+          id: 'status',
+          label: 'Progress',
+          width: mayHideTopics ? 184 : 128,
+          cell: statusCell,
+          sortBy: (group) => lagStatusSortRank(group.status),
+        },
+        {
+          id: 'state',
+          hideable: true,
+          label: 'Membership',
+          width: 112,
+          cell: stateCell,
+          sortBy: (group) => group.state,
+        },
+        {
+          id: 'members',
+          hideable: true,
+          label: 'Members',
+          width: 84,
+          align: 'end',
+          text: (group) => formatCount(group.areMembersHidden === true ? null : group.members.length),
+          sortBy: (group) => group.members.length,
+        },
+        {
+          id: 'partitions',
+          label: 'Partitions',
+          width: 90,
+          align: 'end',
+          hideable: true,
+          text: (group) => formatCount(group.areMembersHidden === true ? null : group.partitions.length),
+          sortBy: (group) => group.partitions.length,
+        },
+        {
+          id: 'lag',
+          label: 'Lag',
+          width: 100,
+          align: 'end',
+          tip: 'Records between the committed offsets and the log ends; exact, from coordinator and leaders',
+          cell: lagCell,
+          sortBy: sumKnownLag,
+        },
+        {
+          id: 'behind',
+          label: 'Time behind',
+          width: 104,
+          align: 'end',
+          tip: `${timeLagTooltip}; measured for the ${maxGroupsPerLagRequest} listed groups with the most lag, and first for those with a consumer`,
+          text: timeBehindText,
+          sortBy: (group) => (group.totalLag === 0 ? 0 : (lagTimesOf(group)?.timeBehindMs ?? null)),
+        },
+        {
+          id: 'consumed',
+          label: 'Consumed /s',
+          hideable: true,
+          width: 100,
+          align: 'end',
+          tip: 'Rate at which the committed offsets advance; sampled',
+          text: (group) => perSecond(sampleOf(group)?.consumedPerSecond),
+          sortBy: (group) => sampleOf(group)?.consumedPerSecond ?? null,
+        },
+        {
+          id: 'produced',
+          label: 'Produced /s',
+          hideable: true,
+          width: 100,
+          align: 'end',
+          tip: 'Write rate of the partitions that the group reads, over 5 s; sampled',
+          text: (group) => perSecond(sampleOf(group)?.producedPerSecond),
+          sortBy: (group) => sampleOf(group)?.producedPerSecond ?? null,
+        },
+        {
+          id: 'drain',
+          label: 'Time to drain',
+          width: 120,
+          align: 'end',
+          tip: 'Lag right after a commit, divided by (consume rate − produce rate); estimated',
+          text: (group) =>
+            group.areMembersHidden === true || group.judgment?.coverage === 'old'
+              ? unknownValueText
+              : formatTimeToDrain(sampleOf(group), group.members.length),
+          sortBy: (group) => sampleOf(group)?.timeToDrainMs ?? null,
+        },
+        {
+          id: 'generation',
+          label: 'Generation',
+          width: 90,
+          align: 'end',
+          hideable: true,
+          text: (group) => formatCount(group.generation),
+          sortBy: (group) => group.generation,
+        },
+        {
+          id: 'coordinator',
+          label: 'Coordinator',
+          width: 100,
+          quiet: true,
+          hideable: true,
+          text: (group) => `broker ${group.coordinator}`,
+        },
+      ] satisfies Column<GroupView>[]
+    }
   >
     {#snippet empty()}
       {#if model.listed.groups.length === 0 && text === '' && omission}

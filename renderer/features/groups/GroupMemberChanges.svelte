@@ -23,11 +23,13 @@
   label="Changes of members, newest first"
   {rows}
   keyOf={(row) => row.id}
-  columns={[
-    { id: 'time', label: 'Observed', width: 118, text: (row) => formatTimestamp(row.wallMs) },
-    { id: 'change', label: 'Change', width: 84, text: (row) => row.change },
-    { id: 'member', label: 'Member', width: 240, grow: true, text: (row) => row.memberId },
-  ] satisfies Column<Row>[]}
+  columns={
+    [
+      { id: 'time', label: 'Observed', width: 118, text: (row) => formatTimestamp(row.wallMs) },
+      { id: 'change', label: 'Change', width: 84, text: (row) => row.change },
+      { id: 'member', label: 'Member', width: 240, grow: true, text: (row) => row.memberId },
+    ] satisfies Column<Row>[]
+  }
 >
   {#snippet empty()}
     <EmptyState title="No change of members was observed">Polls begin when Highwater connects.</EmptyState>

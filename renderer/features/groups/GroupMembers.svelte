@@ -57,30 +57,36 @@
 {#if detail.refusal}<RefusalBox refusal={detail.refusal} />{/if}
 {#if detail.value}
   <p class="facts">
-    Protocol <b>{protocolNames[detail.value.type]}</b> · assignor
-    <b>{detail.value.protocol || unknownValueText}</b> · coordinator <b>broker {detail.value.coordinator}</b>
+    Protocol <b>{protocolNames[detail.value.type]}</b> · assignor <b>{detail.value.protocol || unknownValueText}</b> ·
+    coordinator <b>broker {detail.value.coordinator}</b>
   </p>
 {/if}
 <DataTable
   label="Members"
   rows={detail.value?.members ?? []}
   keyOf={(member) => member.memberId}
-  columns={[
-    ...(group.members.some(({ service, exitedMs }) => service ?? exitedMs) ? [serviceColumn] : []),
-    { id: 'client', label: 'Client', width: 160, text: (member) => member.clientId },
-    { id: 'member', label: 'Member', width: 320, mono: true, quiet: true, text: (member) => member.memberId },
-    { id: 'instance', label: 'Static id', width: 110, text: (member) => member.instanceId ?? unknownValueText },
-    { id: 'host', label: 'Host', width: 100, quiet: true, text: (member) => member.host.replace(/^\//, '') },
-    { id: 'count', label: 'Partitions', width: 84, align: 'end', text: (member) => formatCount(countOf(member)) },
-    { id: 'assignment', label: 'Assignment', width: 220, grow: true, text: assignmentText },
-  ] satisfies Column<GroupMemberDetail>[]}
+  columns={
+    [
+      ...(group.members.some(({ service, exitedMs }) => service ?? exitedMs) ? [serviceColumn] : []),
+      { id: 'client', label: 'Client', width: 160, text: (member) => member.clientId },
+      { id: 'member', label: 'Member', width: 320, mono: true, quiet: true, text: (member) => member.memberId },
+      { id: 'instance', label: 'Static id', width: 110, text: (member) => member.instanceId ?? unknownValueText },
+      { id: 'host', label: 'Host', width: 100, quiet: true, text: (member) => member.host.replace(/^\//, '') },
+      { id: 'count', label: 'Partitions', width: 84, align: 'end', text: (member) => formatCount(countOf(member)) },
+      { id: 'assignment', label: 'Assignment', width: 220, grow: true, text: assignmentText },
+    ] satisfies Column<GroupMemberDetail>[]
+  }
 >
   {#snippet empty()}
-    {#if detail.value?.areMembersHidden === true}<EmptyState title="Members hidden from this login">
+    {#if detail.value?.areMembersHidden === true}
+      <EmptyState title="Members hidden from this login">
         Kafka describes them only to a login that can see all of the group’s topics.
-      </EmptyState>{:else if detail.value}<EmptyState title="No members">
+      </EmptyState>
+    {:else if detail.value}
+      <EmptyState title="No members">
         The group keeps its offsets until they expire or are deleted; a consumer that joins continues from them.
-      </EmptyState>{/if}
+      </EmptyState>
+    {/if}
   {/snippet}
 </DataTable>
 

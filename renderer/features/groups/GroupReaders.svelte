@@ -21,9 +21,11 @@
   <ul aria-label="Readers without membership">
     {#each readers as reader (JSON.stringify([reader.groupId, reader.clientIds]))}
       <li>
-        {#if groupId === undefined && reader.groupId !== null}<a href={router.href('groups', [reader.groupId])}>
+        {#if groupId === undefined && reader.groupId !== null}
+          <a href={router.href('groups', [reader.groupId])}>
             {reader.groupId}
-          </a>{/if}
+          </a>
+        {/if}
         {describeReader(reader, facts.monotonicMs)}
       </li>
     {/each}

@@ -83,20 +83,24 @@
               <span class="truncate">{formatPartitionsByTopic(holding.partitions)}</span>
             </span>
           {/each}
-          {#if isWithinTimeRange(picture, lane.joinedMs)}<span
+          {#if isWithinTimeRange(picture, lane.joinedMs)}
+            <span
               class="mark joined"
               style:left="{axis.percentOf(lane.joinedMs)}%"
               data-tip="{lane.name} joined, {formatRelativeTime(lane.joinedMs)}"
             >
               <span class={{ 'visually-hidden': !hasRoomAfter(lane, lane.joinedMs) }}>joined</span>
-            </span>{/if}
-          {#if isWithinTimeRange(picture, lane.removed?.atMs)}<span
+            </span>
+          {/if}
+          {#if isWithinTimeRange(picture, lane.removed?.atMs)}
+            <span
               class="mark removed"
               style:left="{axis.percentOf(lane.removed.atMs)}%"
               data-tip="{lane.name} was removed, {formatRelativeTime(lane.removed.atMs)}: {lane.removed.reason}"
             >
               out
-            </span>{/if}
+            </span>
+          {/if}
         </span>
       </li>
     {/each}

@@ -48,10 +48,14 @@
     {#snippet facts()}
       {#if protocolDescription !== null}<Badge tip={protocolDescription.meaning}>{protocolDescription.word}</Badge>{/if}
       <p class="truncate" data-tip={rebalance.reason}>
-        {plural(movedPartitionCount(rebalance), 'partition')} moved{#if rebalance.released > 0}, {rebalance.released} revoked
-          for the next round{/if}{#if longestUnassignedMs !== null}; unassigned for up to <b>
+        {plural(movedPartitionCount(rebalance), 'partition')} moved{#if rebalance.released > 0}
+          , {rebalance.released} revoked for the next round
+        {/if}{#if longestUnassignedMs !== null}
+          ; unassigned for up to
+          <b>
             {formatDuration(longestUnassignedMs)}
-          </b>{/if}.
+          </b>
+        {/if}.
         {protocolDescription?.sentence ?? ''}
       </p>
     {/snippet}
@@ -70,40 +74,50 @@
     bind:sort
     keyOf={(move) => move.index}
     tone={(move) => (move.to === null ? 'lost' : null)}
-    columns={[
-      {
-        id: 'partition',
-        label: 'Partition',
-        width: 200,
-        grow: true,
-        keepsEnd: true,
-        text: (move) => move.partition,
-        sortBy: (move) => move.partition,
-      },
-      { id: 'from', label: 'From', width: 180, text: (move) => nameOf(move.from), sortBy: (move) => nameOf(move.from) },
-      {
-        id: 'to',
-        label: 'To',
-        width: 180,
-        text: (move) => (move.to === move.from && move.to !== null ? 'same member' : nameOf(move.to)),
-        sortBy: (move) => nameOf(move.to),
-      },
-      {
-        id: 'gap',
-        label: 'Unassigned for',
-        width: 120,
-        align: 'end',
-        tip: 'Time from revocation to assignment to the new owner; exact, the coordinator’s clock',
-        text: gapText,
-        sortBy: gapOf,
-      },
-    ] satisfies Column<PartitionMove>[]}
+    columns={
+      [
+        {
+          id: 'partition',
+          label: 'Partition',
+          width: 200,
+          grow: true,
+          keepsEnd: true,
+          text: (move) => move.partition,
+          sortBy: (move) => move.partition,
+        },
+        {
+          id: 'from',
+          label: 'From',
+          width: 180,
+          text: (move) => nameOf(move.from),
+          sortBy: (move) => nameOf(move.from),
+        },
+        {
+          id: 'to',
+          label: 'To',
+          width: 180,
+          text: (move) => (move.to === move.from && move.to !== null ? 'same member' : nameOf(move.to)),
+          sortBy: (move) => nameOf(move.to),
+        },
+        {
+          id: 'gap',
+          label: 'Unassigned for',
+          width: 120,
+          align: 'end',
+          tip: 'Time from revocation to assignment to the new owner; exact, the coordinator’s clock',
+          text: gapText,
+          sortBy: gapOf,
+        },
+      ] satisfies Column<PartitionMove>[]
+    }
   >
-    {#snippet empty()}<EmptyState title="No partition moved">
+    {#snippet empty()}
+      <EmptyState title="No partition moved">
         {rebalance.kind === 'share'
           ? 'Members of a share group share partitions. The timeline shows their assignments.'
           : 'Every member kept its partitions.'}
-      </EmptyState>{/snippet}
+      </EmptyState>
+    {/snippet}
   </DataTable>
 </section>
 

@@ -171,9 +171,11 @@
 <Dialog
   changesCluster
   bind:open
-  title={skip === null
-    ? `Reset offsets of ${groupId}`
-    : `Skip a record of ${skip.topic}-${skip.partition} in group ${groupId}?`}
+  title={
+    skip === null
+      ? `Reset offsets of ${groupId}`
+      : `Skip a record of ${skip.topic}-${skip.partition} in group ${groupId}?`
+  }
   width={skip === null ? 760 : 520}
 >
   <DialogForm
@@ -199,13 +201,9 @@
         <NumberField label="Offset" min={0} required bind:value={offset} />
       {:else if strategy === 'timestamp'}
         <Field label="Time" hint="in {timeZoneLabel()}" error={dateTimeText === '' ? 'Choose a time.' : null}>
-          {#snippet control(props)}<input
-              {...props}
-              type="datetime-local"
-              step="1"
-              required
-              bind:value={dateTimeText}
-            />{/snippet}
+          {#snippet control(props)}
+            <input {...props} type="datetime-local" step="1" required bind:value={dateTimeText} />
+          {/snippet}
         </Field>
       {:else if strategy === 'duration'}
         <NumberField label="Minutes ago" min={0} step="any" required bind:value={minutes} />
@@ -219,47 +217,50 @@
         {/snippet}
       </Field>
       <Field label="Partitions" hint="empty: all" error={partitionsError}>
-        {#snippet control(props)}<input
-            {...props}
-            type="text"
-            placeholder="0, 3, 4"
-            bind:value={partitions}
-          />{/snippet}
+        {#snippet control(props)}
+          <input {...props} type="text" placeholder="0, 3, 4" bind:value={partitions} />
+        {/snippet}
       </Field>
       <div class="preview wide">
         <DataTable
           label="Reset preview"
           rows={input === null ? [] : rows}
           keyOf={nameOf}
-          columns={[
-            {
-              id: 'partition',
-              label: 'Partition',
-              width: 160,
-              grow: true,
-              keepsEnd: true,
-              text: nameOf,
-            },
-            { id: 'before', label: 'Committed', width: 110, align: 'end', text: (row) => formatCount(row.before) },
-            { id: 'after', label: 'New offset', width: 110, align: 'end', text: (row) => formatCount(row.after) },
-            { id: 'again', label: 'Read again', width: 100, align: 'end', text: (row) => formatCount(row.readAgain) },
-            {
-              id: 'skipped',
-              label: 'Skipped',
-              tip: 'Counted from the start of the log if there is no committed offset',
-              width: 100,
-              align: 'end',
-              text: (row) => formatCount(row.skipped),
-            },
-          ] satisfies Column<OffsetResetRow>[]}
+          columns={
+            [
+              {
+                id: 'partition',
+                label: 'Partition',
+                width: 160,
+                grow: true,
+                keepsEnd: true,
+                text: nameOf,
+              },
+              { id: 'before', label: 'Committed', width: 110, align: 'end', text: (row) => formatCount(row.before) },
+              { id: 'after', label: 'New offset', width: 110, align: 'end', text: (row) => formatCount(row.after) },
+              { id: 'again', label: 'Read again', width: 100, align: 'end', text: (row) => formatCount(row.readAgain) },
+              {
+                id: 'skipped',
+                label: 'Skipped',
+                tip: 'Counted from the start of the log if there is no committed offset',
+                width: 100,
+                align: 'end',
+                text: (row) => formatCount(row.skipped),
+              },
+            ] satisfies Column<OffsetResetRow>[]
+          }
         >
-          {#snippet empty()}<p class="none">
+          {#snippet empty()}
+            <p class="none">
               {plan.loading ? 'Loading the preview…' : 'No partition is affected.'}
-            </p>{/snippet}
+            </p>
+          {/snippet}
         </DataTable>
       </div>
-    {:else if skipRow !== undefined}<p class="wide">{describeSkip(skip.offset, skipRow)}</p>
-    {:else if plan.refusal === null}<p class="wide">
+    {:else if skipRow !== undefined}
+      <p class="wide">{describeSkip(skip.offset, skipRow)}</p>
+    {:else if plan.refusal === null}
+      <p class="wide">
         {plan.value === null ? 'Loading the preview…' : 'The partition no longer exists.'}
       </p>
     {/if}

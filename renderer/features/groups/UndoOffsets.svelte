@@ -45,8 +45,10 @@
   <Button
     {size}
     disabled={isUndoing || change.problem !== null}
-    tip={change.problem ??
-      `Restores the offsets of ${plural(change.partitions, 'partition')} to their values at ${formatTime(change.wallMs)}`}
+    tip={
+      change.problem ??
+      `Restores the offsets of ${plural(change.partitions, 'partition')} to their values at ${formatTime(change.wallMs)}`
+    }
     onclick={({ currentTarget }) => void undo(change, currentTarget)}
   >
     Undo {change.kind}

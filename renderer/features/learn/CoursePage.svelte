@@ -19,12 +19,15 @@
   <div class="invitation">
     <h2>{next === undefined ? 'You have completed the course' : isNew ? 'See how Kafka works' : next.lesson.title}</h2>
     <p>
-      {#if cluster.model?.facts.external}Most pictures need a local cluster. <a href={router.href('workspaces')}>
-          Open one
-        </a>
-      {:else if next === undefined}Now find a hidden fault in a running cluster.
-      {:else if isNew}Each step is a picture, a task and a question. Your own cluster is not changed.
-      {:else}Your next step is “{next.step.title}”.{/if}
+      {#if cluster.model?.facts.external}
+        Most pictures need a local cluster. <a href={router.href('workspaces')}>Open one</a>
+      {:else if next === undefined}
+        Now find a hidden fault in a running cluster.
+      {:else if isNew}
+        Each step is a picture, a task and a question. Your own cluster is not changed.
+      {:else}
+        Your next step is “{next.step.title}”.
+      {/if}
     </p>
   </div>
   <ProgressBar
@@ -37,21 +40,27 @@
     <Button look="primary" onclick={() => router.go('learn', [], queryOfStep(next))}>
       {isNew ? 'Start the course' : 'Continue the course'}
     </Button>
-  {:else}<Button look="primary" onclick={() => router.go('drills', ['on-call'])}>Go on call</Button>{/if}
+  {:else}
+    <Button look="primary" onclick={() => router.go('drills', ['on-call'])}>Go on call</Button>
+  {/if}
 </section>
 <nav aria-label="Lessons" data-no-terms>
   {#each lessons as lesson, index (lesson.id)}
     <div class={['card panel-surface', { current: lesson === next?.lesson }]}>
       <LessonThumbnail subject={lesson.id} />
-      <h3><a href={router.href('learn', [], { lesson: lesson.id })}><span>{index + 1}</span> {lesson.title}</a></h3>
+      <h3>
+        <a href={router.href('learn', [], { lesson: lesson.id })}><span>{index + 1}</span> {lesson.title}</a>
+      </h3>
       <ol>
         {#each lesson.steps as step (step.id)}
           {const done = $derived(isStepDone(preferences, step))}
           <li>
             <a class={{ done }} href={router.href('learn', [], queryOfStep({ lesson, step }))}>
-              {#if done}<CircleCheck size={14} /><span class="visually-hidden">Done:</span>{:else}<Circle
-                  size={14}
-                />{/if}
+              {#if done}
+                <CircleCheck size={14} /><span class="visually-hidden">Done:</span>
+              {:else}
+                <Circle size={14} />
+              {/if}
               {step.title}
             </a>
           </li>

@@ -61,14 +61,19 @@
         { value: 'composite', label: 'Composite key' },
       ]}
       onchange={(kind) =>
-        (layout = { ...layout, keying: kind === 'composite' ? { kind, suffixes: layout.partitions } : { kind } })}
+        (layout = { ...layout, keying: kind === 'composite' ? { kind, suffixes: layout.partitions } : { kind } })
+      }
     />
   {/if}
 </div>
 <output>
-  {#if setup.brokers}{describeBrokerLoad(setup, computeBrokerLoads(setup, load))}
-  {:else if key === ''}Type a key to see its hash and its partition.
-  {:else}“{key}” → hash {hashKey(key) & 0x7fffffff} → modulo {layout.partitions} → <b>partition {marked[0]}</b>{/if}
+  {#if setup.brokers}
+    {describeBrokerLoad(setup, computeBrokerLoads(setup, load))}
+  {:else if key === ''}
+    Type a key to see its hash and its partition.
+  {:else}
+    “{key}” → hash {hashKey(key) & 0x7fffffff} → modulo {layout.partitions} → <b>partition {marked[0]}</b>
+  {/if}
   {#if moved > 0}<span>{formatCount(moved)} of {formatCount(keys.length)} keys now go to another partition.</span>{/if}
 </output>
 <div class="diagram" {@attach observeSize((box) => (height = box.height))}>

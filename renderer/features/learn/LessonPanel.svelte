@@ -45,9 +45,11 @@
     <ol aria-label="Tasks" aria-live="polite">
       {#each step.picture.tasks as { text }, task (text)}
         <li class={{ current: task === currentTask, done: doneTasks.has(task) }}>
-          {#if doneTasks.has(task)}<CircleCheck size={16} /><span class="visually-hidden">Done:</span>{:else}<Circle
-              size={16}
-            />{/if}
+          {#if doneTasks.has(task)}
+            <CircleCheck size={16} /><span class="visually-hidden">Done:</span>
+          {:else}
+            <Circle size={16} />
+          {/if}
           <span><LessonText {text} /></span>
         </li>
       {/each}

@@ -36,8 +36,9 @@
     </button>
   {/each}
   <p role="status" bind:this={feedback}>
-    {#if chosen}<strong>{chosen.isRight ? 'Right.' : 'Not quite.'}</strong>
-      <LessonText text={chosen.explanation} />{/if}
+    {#if chosen}
+      <strong>{chosen.isRight ? 'Right.' : 'Not quite.'}</strong> <LessonText text={chosen.explanation} />
+    {/if}
   </p>
 </div>
 

@@ -48,8 +48,11 @@
     </li>
   </ol>
   <p role="status">
-    {#if log.position === 0}The consumer starts at offset 0.
-    {:else}The consumer has read “{log.values[log.position - 1]}”, and continues at offset {log.position}.{/if}
+    {#if log.position === 0}
+      The consumer starts at offset 0.
+    {:else}
+      The consumer has read “{log.values[log.position - 1]}”, and continues at offset {log.position}.
+    {/if}
   </p>
   <div class="buttons">
     {#each labels as [action, label] (action)}

@@ -8,11 +8,21 @@
   const splitSetting = (name: string): string[] => (name.length > lineLengthMax ? name.split(/(?<=\.)/) : [name]);
 </script>
 
-{#each splitLessonText(text) as part, index (index)}{#if part.kind === 'term'}<b data-term>
+{#each splitLessonText(text) as part, index (index)}
+  {#if part.kind === 'term'}
+    <b data-term>
       {part.text}
-    </b>{:else if part.kind === 'code'}<code>
-      {#each splitSetting(part.text) as piece, at (at)}{#if at > 0}<wbr />{/if}{piece}{/each}
-    </code>{:else}{part.text}{/if}{/each}
+    </b>
+  {:else if part.kind === 'code'}
+    <code>
+      {#each splitSetting(part.text) as piece, at (at)}
+        {#if at > 0}<wbr />{/if}{piece}
+      {/each}
+    </code>
+  {:else}
+    {part.text}
+  {/if}
+{/each}
 
 <style>
   b {

@@ -30,7 +30,8 @@
   {#each Object.entries(drawings[subject] ?? {}) as [label, cells], row (label)}
     <text x="66" y={25 + row * 21} text-anchor="end">{label}</text>
     {#each cells as cell, column (column)}
-      {#if cell !== ' '}<rect
+      {#if cell !== ' '}
+        <rect
           x={74 + column * 12}
           y={14 + row * 21}
           width="10"
@@ -38,7 +39,8 @@
           rx="2"
           fill={colors[cell] ?? 'none'}
           class={{ missing: cell === '.' }}
-        />{/if}
+        />
+      {/if}
     {/each}
   {/each}
 </svg>

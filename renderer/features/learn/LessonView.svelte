@@ -59,7 +59,9 @@
 </script>
 
 <PageHead title={lesson.title} crumbs={[{ label: 'Learn', href: router.href('learn') }]}>
-  {#snippet facts()}{#if origin}<Badge>{origin}</Badge>{/if}{/snippet}
+  {#snippet facts()}
+    {#if origin}<Badge>{origin}</Badge>{/if}
+  {/snippet}
   {#snippet actions()}
     {#if furtherDrills.length > 0}
       <Menu
@@ -69,9 +71,9 @@
           run: () => router.go('learn', ['drill', name]),
         }))}
       >
-        {#snippet trigger({ props })}<Button {...props} look="quiet">
-            More drills <ChevronDown size={12} />
-          </Button>{/snippet}
+        {#snippet trigger({ props })}
+          <Button {...props} look="quiet">More drills <ChevronDown size={12} /></Button>
+        {/snippet}
       </Menu>
     {/if}
     <Button look="quiet" onclick={() => router.go('learn')}>All lessons</Button>
@@ -100,9 +102,13 @@
     {:else}
       {const refusal = $derived(library.refusal ?? whatIfRuns.refusal)}
       <PageBody>
-        {#if run}<LessonReplay {picture} {run} onreached={(task) => doneTasks.add(task)} />
-        {:else if refusal}<RefusalBox {refusal} />
-        {:else}<EmptyState title="Simulating the cluster…">Your own cluster is not affected.</EmptyState>{/if}
+        {#if run}
+          <LessonReplay {picture} {run} onreached={(task) => doneTasks.add(task)} />
+        {:else if refusal}
+          <RefusalBox {refusal} />
+        {:else}
+          <EmptyState title="Simulating the cluster…">Your own cluster is not affected.</EmptyState>
+        {/if}
       </PageBody>
     {/if}
   </section>

@@ -42,14 +42,18 @@
 {#if draft.note}<p class="quiet">{draft.note}</p>{/if}
 {#if check.candidates.length > 0}
   <div class="row" role="group" aria-label="Libraries">
-    {#each check.candidates as name (name)}<Button size="small" onclick={() => (draft.library = name)}>
+    {#each check.candidates as name (name)}
+      <Button size="small" onclick={() => (draft.library = name)}>
         {name}
-      </Button>{/each}
+      </Button>
+    {/each}
   </div>
 {/if}
-{#each check.problems.filter(({ isInSummary }) => !isInSummary) as { message }, index (index)}<p class="problem">
+{#each check.problems.filter(({ isInSummary }) => !isInSummary) as { message }, index (index)}
+  <p class="problem">
     {message}
-  </p>{/each}
+  </p>
+{/each}
 {#if check.fix?.topicChange}<p>{check.fix.topicChange}</p>{/if}
 {#if fix && fix.lines.length > 0}
   <div class="row fix">

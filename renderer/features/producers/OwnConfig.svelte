@@ -124,7 +124,8 @@
         onbeforeinput={({ currentTarget: { selectionStart, selectionEnd, value } }) => {
           // A library or a profile that was chosen for the old text does not apply to its replacement.
           if (selectionEnd - selectionStart === value.length) draft.replace(value);
-        }}></textarea>
+        }}
+      ></textarea>
       {#if result}
         <div class="choices">
           <Field label="Library" inline>

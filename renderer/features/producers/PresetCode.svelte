@@ -106,9 +106,9 @@
     {#each lines as { text, differences }, index (index)}
       <svelte:element this={differences.length > 0 ? 'mark' : 'div'} class="line">
         <code><ColoredText text={text || '\n'} isCode /></code>
-        {#if differences.length > 0}<small>
-            {other.title}: {differences.map(({ value }) => value).join(', ')}
-          </small>{/if}
+        {#if differences.length > 0}
+          <small>{other.title}: {differences.map(({ value }) => value).join(', ')}</small>
+        {/if}
       </svelte:element>
     {/each}
   </div>

@@ -85,23 +85,24 @@
     <h2>
       {selected.title} beside
       <Menu items={alternatives} heading="Compare with" align="start">
-        {#snippet trigger({ props })}<button type="button" {...props}>
+        {#snippet trigger({ props })}
+          <button type="button" {...props}>
             {other.title}
             <ChevronDown size={16} />
-          </button>{/snippet}
+          </button>
+        {/snippet}
       </Menu>
     </h2>
-    {#if !isExternal}<MeasureButton
-        label={measured.length === 2 ? 'Measure again' : 'Measure speed'}
-        {sides}
-        {speed}
-      />{/if}
+    {#if !isExternal}
+      <MeasureButton label={measured.length === 2 ? 'Measure again' : 'Measure speed'} {sides} {speed} />
+    {/if}
   </header>
   <table class="plain-table">
     <thead>
       <tr>
         <th scope="col">
-          If a leader fails <Chip tip={conditions}>
+          If a leader fails
+          <Chip tip={conditions}>
             {simulation.producers ? 'simulated' : simulation.refusal ? 'unknown' : 'simulating'}
           </Chip>
         </th>
@@ -153,24 +154,24 @@
       {/each}
     </tbody>
   </table>
-  {#if speed.isRunning}<p role="status">{progress}</p>
-  {:else if isExternal}<p>A measurement writes at full speed, so it needs a local cluster.</p>
-  {:else if measured.length < 2}<p>
-      Measuring both takes about {speed.estimateSeconds(2)} s on a temporary cluster.
-    </p>{/if}
+  {#if speed.isRunning}
+    <p role="status">{progress}</p>
+  {:else if isExternal}
+    <p>A measurement writes at full speed, so it needs a local cluster.</p>
+  {:else if measured.length < 2}
+    <p>Measuring both takes about {speed.estimateSeconds(2)} s on a temporary cluster.</p>
+  {/if}
   {#each unshownRisks as { title, summary }, index (index)}
     <p class="warning">These failures did not show the risk of {title}. {summary}</p>
   {/each}
   {#if other.producer?.verdict.condition}
-    <p class="warning">
-      The simulated producer behaves like Java’s. {other.producer.verdict.condition}
-    </p>
+    <p class="warning">The simulated producer behaves like Java’s. {other.producer.verdict.condition}</p>
   {/if}
   {#if simulation.refusal}<RefusalBox refusal={simulation.refusal} />{/if}
   {#if speed.refusal}<RefusalBox refusal={speed.refusal} />{/if}
-  {#if speed.view?.problem}<RefusalBox
-      refusal={{ code: 'NOT_MEASURED', message: speed.view.problem, advice: null }}
-    />{/if}
+  {#if speed.view?.problem}
+    <RefusalBox refusal={{ code: 'NOT_MEASURED', message: speed.view.problem, advice: null }} />
+  {/if}
   {#if speed.view?.userImpact}<UserImpactNote impact={speed.view.userImpact} />{/if}
   <footer>
     <p role="status">

@@ -38,7 +38,8 @@
 {#if result}
   {const { partitions, replicationFactor, minInSyncReplicas } = $derived(result.topic)}
   <h3>
-    Measured on a topic with {plural(partitions, 'partition')}, {plural(replicationFactor, 'replica')} and min.insync.replicas={minInSyncReplicas}
+    Measured on a topic with {plural(partitions, 'partition')}, {plural(replicationFactor, 'replica')} and
+    min.insync.replicas={minInSyncReplicas}
   </h3>
   <Tiles label="Measurements" tiles={performanceMetricRows.map((metric) => tileOf(metric, result))} />
 {/if}

@@ -85,9 +85,9 @@
             <span><StateGlyph {shape} {tone} size={9} />{title}</span>
           </th>
         </tr>
-        {#each presets.filter((each) => each.isSafe === isSafe) as preset (preset.name)}{@render presetRow(
-            preset,
-          )}{/each}
+        {#each presets.filter((each) => each.isSafe === isSafe) as preset (preset.name)}
+          {@render presetRow(preset)}
+        {/each}
       </tbody>
     {/each}
   </table>

@@ -70,10 +70,13 @@
 <StuckClients />
 {#if presets.refusal}<RefusalBox refusal={presets.refusal} />{/if}
 <div class="presets" id="{id}-panel" role="tabpanel" aria-labelledby="{id}-{tab}">
-  {#if observed?.refusal || observed?.isOutdated}<PollNotice polled={observed} />{:else if observed}<PollNotice
-      polled={losses}
-    />{/if}
-  {#if !isLoaded}<p role="status">Loading your producers…</p>
+  {#if observed?.refusal || observed?.isOutdated}
+    <PollNotice polled={observed} />
+  {:else if observed}
+    <PollNotice polled={losses} />
+  {/if}
+  {#if !isLoaded}
+    <p role="status">Loading your producers…</p>
   {:else if tab === 'producers'}
     {#if cases.length > 0}
       <YourProducers

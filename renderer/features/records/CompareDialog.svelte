@@ -48,13 +48,19 @@
 <Dialog bind:open title="Record comparison" width={760}>
   <div class="body">
     <table class="plain-table">
-      <thead><tr><td></td><th>First</th><th>Second</th></tr></thead>
+      <thead>
+        <tr>
+          <td></td>
+          <th>First</th>
+          <th>Second</th>
+        </tr>
+      </thead>
       <tbody>
         {#each left as [name, value], index (name)}
           {const other = $derived(right[index]?.[1] ?? '')}
           <tr class={{ differs: value !== other }}>
             <th scope="row">
-              {name}{#if value !== other}<span class="visually-hidden"> differs</span>{/if}
+              {name}{#if value !== other}<span class="visually-hidden">differs</span>{/if}
             </th>
             <td class="mono">{value}</td>
             <td class="mono">{other}</td>
@@ -77,9 +83,9 @@
       {#if diff.before > 0}<p class="caption">{plural(diff.before, 'equal line')} before</p>{/if}
       {#each lines as line, index (index)}<div class="line {line.side}">{signs[line.side]} {line.text}</div>{/each}
       {#if diff.after > 0}<p class="caption">{plural(diff.after, 'equal line')} after</p>{/if}
-      {#if !diff.isWhole}<p class="caption">
-          The comparison stops after {formatCount(comparedLinesMax)} differing lines.
-        </p>{/if}
+      {#if !diff.isWhole}
+        <p class="caption">The comparison stops after {formatCount(comparedLinesMax)} differing lines.</p>
+      {/if}
     </div>
   </div>
 </Dialog>

@@ -117,8 +117,8 @@
     {/if}
     {#if progress && progress.uncommitted > 0 && format !== 'raw'}
       <p class="note">
-        The file marks {plural(progress.uncommitted, 'record')} as aborted or uncommitted. An import skips such records by
-        default.
+        The file marks {plural(progress.uncommitted, 'record')} as aborted or uncommitted. An import skips such records
+        by default.
       </p>
     {/if}
     {#if progress?.warning}<p class="note undecoded" role="status">{progress.warning}</p>{/if}

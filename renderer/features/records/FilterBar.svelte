@@ -74,7 +74,7 @@
       aria-label="Filter expression"
       aria-invalid={expressionProblem !== null}
       placeholder="value.amount > 100"
-      data-tip="Press Enter to apply. Example: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Fields: key, value, headers, offset, partition, timestamp, size, totalSize&#10;Operators: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
+      data-tip='Press Enter to apply. Example: value.amount > 100 and key startsWith "eu"&#10;Fields: key, value, headers, offset, partition, timestamp, size, totalSize&#10;Operators: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)'
       bind:value={expressionInput}
       onblur={() => {
         if (expressionInput !== appliedExpression) void useExpression();
@@ -82,9 +82,11 @@
     />
     <datalist id="message-filters">
       <!-- A suggestion that equals the applied filter would reopen the browser's list over the results. -->
-      {#each expressionInput !== '' && expressionInput === appliedExpression ? [] : preferences.messageFilters as used (used)}<option
-          value={used}
-        ></option>{/each}
+      {#each
+        expressionInput !== '' && expressionInput === appliedExpression ? [] : preferences.messageFilters as used (used)
+      }
+        <option value={used}></option>
+      {/each}
     </datalist>
   </form>
   {@render after?.()}

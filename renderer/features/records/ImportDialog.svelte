@@ -159,8 +159,11 @@
 </script>
 
 {#snippet textCell(value: string | null, problem: string | null)}
-  {#if value !== null}<span class="truncate">{value}</span>
-  {:else if problem === null}<span class="quiet">null</span>{/if}
+  {#if value !== null}
+    <span class="truncate">{value}</span>
+  {:else if problem === null}
+    <span class="quiet">null</span>
+  {/if}
 {/snippet}
 {#snippet keyCell(row: PreviewRecord)}{@render textCell(row.key, row.problem)}{/snippet}
 {#snippet valueCell(row: PreviewRecord)}{@render textCell(row.value, row.problem)}{/snippet}
@@ -175,12 +178,14 @@
     onclose={() => (open = false)}
     submit={submitLabel}
     close="Close"
-    disabled={!canImport ||
+    disabled={
+      !canImport ||
       job.isRunning ||
       isCheckingSchema ||
       isCheckingKeys ||
       needsTimestampChoice ||
-      schemas.loaded.loading}
+      schemas.loaded.loading
+    }
   >
     <InternalTopicConsent {topic} />
     <div
@@ -200,7 +205,8 @@
               spellcheck="false"
               disabled={job.isRunning}
               value={text}
-              oninput={(event) => handleInput(event.currentTarget.value)}></textarea>
+              oninput={(event) => handleInput(event.currentTarget.value)}
+            ></textarea>
           {/snippet}
         </Field>
       {:else}
@@ -221,12 +227,18 @@
         <Button size="small" disabled={job.isRunning} onclick={() => picker?.click()}>Choose file…</Button>
         {#if file !== null}
           <Button size="small" look="quiet" disabled={job.isRunning} onclick={() => job.take(null)}>Remove</Button>
-        {:else}<span class="quiet">or drop it here; Avro and gzip files work too</span>{/if}
+        {:else}
+          <span class="quiet">or drop it here; Avro and gzip files work too</span>
+        {/if}
       </div>
     </div>
-    {#if job.failure !== null}<p class="lost" role="alert">{job.failure}</p>
+    {#if job.failure !== null}
+      <p class="lost" role="alert">{job.failure}</p>
       <!-- The failure can be a schema that cannot be compiled, so the user must be able to choose another. -->
-      {#if schemas.parts.length > 0}<fieldset><SchemaVersions {schemas} disabled={false} /></fieldset>{/if}{/if}
+      {#if schemas.parts.length > 0}
+        <fieldset><SchemaVersions {schemas} disabled={false} /></fieldset>
+      {/if}
+    {/if}
     {#if found !== null}
       <ImportQuestions
         {found}

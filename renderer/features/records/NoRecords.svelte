@@ -74,7 +74,9 @@
 {:else if begin === 'latest' && !feed.loading && total > 0}
   <EmptyState title={feed.atEnd ? (searching ? 'No latest value matches' : 'No key has a value') : 'Scan incomplete'}>
     Scanned {plural(feed.scanned, 'record')}. {searching ? 'Older values of a key are not searched.' : ''}
-    {#snippet actions()}{#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}{/snippet}
+    {#snippet actions()}
+      {#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}
+    {/snippet}
   </EmptyState>
 {:else if begin === 'live'}
   <EmptyState title={feed.paused ? 'Paused' : 'Waiting for new records'}>
@@ -90,12 +92,11 @@
     {#snippet actions()}
       {#if leftOut > 0}<Button look="primary" onclick={onfurther}>Search further back</Button>{/if}
       {#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}
-      {#if total === 0 && !searching && model.current.facts.external?.isReadOnly !== true}<Button
-          look="primary"
-          onclick={onproduce}
-        >
+      {#if total === 0 && !searching && model.current.facts.external?.isReadOnly !== true}
+        <Button look="primary" onclick={onproduce}>
           {feed.bounds.some(({ endOffset }) => endOffset > 0) ? 'Write a record' : 'Write the first record'}
-        </Button>{/if}
+        </Button>
+      {/if}
       {#if hasOlder}<Button onclick={onoldest}>Show oldest</Button>{/if}
     {/snippet}
   </EmptyState>

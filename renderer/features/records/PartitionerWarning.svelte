@@ -55,9 +55,7 @@
 {/snippet}
 
 {#if conflict}
-  <FormWarning>
-    {conflict.text}. {#if conflict.matching !== null}{@render choice(conflict.matching)}{/if}
-  </FormWarning>
+  <FormWarning>{conflict.text}. {#if conflict.matching !== null}{@render choice(conflict.matching)}{/if}</FormWarning>
 {:else if partitioner !== 'murmur2' && partitioner === detected}
   <p class="note wide">{capitalize(describeDetectedPartitioner(topic, partitioner))}. {@render choice('murmur2')}</p>
 {:else if partitioner !== 'murmur2'}

@@ -347,14 +347,16 @@
     submit="Produce"
     submitting="Producing…"
     close="Close"
-    disabled={readingFile ||
+    disabled={
+      readingFile ||
       (lookupState === 'running' && defaultPlainParts.length + followedParts.length > 0) ||
       deletedSubject !== undefined ||
       isMissingJson(form.key) ||
       isMissingJson(form.value) ||
       valueProblem !== null ||
       keyProblem !== null ||
-      headerProblem !== undefined}
+      headerProblem !== undefined
+    }
   >
     <InternalTopicConsent {topic} />
     <div class="line key">
@@ -368,7 +370,8 @@
         {@render kept(form.key, 'a key', () => (form.key = emptyKeyOrValueDraft(true)))}
       {:else}
         <Field label="Key" error={keyProblem}>
-          {#snippet control(props)}<input
+          {#snippet control(props)}
+            <input
               {...props}
               type="text"
               class="mono"
@@ -376,7 +379,8 @@
               bind:value={form.key.text}
               oninput={(event) => (form.key.isNull = event.currentTarget.value === '')}
               spellcheck="false"
-            />{/snippet}
+            />
+          {/snippet}
         </Field>
       {/if}
       <Switch
@@ -410,11 +414,9 @@
         {/snippet}
       </Field>
     </div>
-    {#if !form.key.isNull && form.partition === null}<PartitionerWarning
-        {topic}
-        bind:partitioner
-        bind:isChecking={isCheckingKeys}
-      />{/if}
+    {#if !form.key.isNull && form.partition === null}
+      <PartitionerWarning {topic} bind:partitioner bind:isChecking={isCheckingKeys} />
+    {/if}
     {#if form.value.isNull && !form.key.isNull && form.partition === null && partitioner === 'murmur2'}
       <TombstoneWarning {partitionCount} advice="To be sure, choose the partition of the stored record." />
     {/if}
@@ -425,11 +427,8 @@
         <span class="space"></span>
         <Switch label="null (tombstone)" checked={form.value.isNull} onchange={(on) => (form.value.isNull = on)} />
         <label class="file">
-          From a file <input
-            type="file"
-            class="visually-hidden"
-            onchange={(event) => void loadFile(event.currentTarget)}
-          />
+          From a file
+          <input type="file" class="visually-hidden" onchange={(event) => void loadFile(event.currentTarget)} />
         </label>
         <label class="as">
           <span>as</span>
@@ -485,9 +484,11 @@
       <Field label="Compression">
         {#snippet control(props)}
           <select {...props} bind:value={compression}>
-            {#each ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as codec (codec)}<option value={codec}>
+            {#each ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as codec (codec)}
+              <option value={codec}>
                 {codec}
-              </option>{/each}
+              </option>
+            {/each}
           </select>
         {/snippet}
       </Field>
@@ -498,7 +499,8 @@
               {...props}
               value={schemaIdLocation}
               onchange={({ currentTarget }) =>
-                setSchemaIdLocation(currentTarget.value === 'header' ? 'header' : 'bytes')}
+                setSchemaIdLocation(currentTarget.value === 'header' ? 'header' : 'bytes')
+              }
             >
               <option value="bytes">in the payload prefix</option>
               <option value="header">in a header</option>

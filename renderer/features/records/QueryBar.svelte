@@ -61,7 +61,8 @@
       aria-label="Start position"
       value={begin}
       onchange={({ currentTarget: { value } }) =>
-        router.setQuery({ from: value === 'last' ? null : value, message: null })}
+        router.setQuery({ from: value === 'last' ? null : value, message: null })
+      }
     >
       <option value="last">Newest</option>
       <option value="live">Live</option>
@@ -98,9 +99,9 @@
       onchange={(event) => router.setQuery({ partition: event.currentTarget.value })}
     >
       <option value="">{partitions.length === 1 ? '1 partition' : `All ${partitions.length} partitions`}</option>
-      {#each partitions as { partition } (partition)}<option value={`${partition}`}>
-          Partition {partition}
-        </option>{/each}
+      {#each partitions as { partition } (partition)}
+        <option value={`${partition}`}>Partition {partition}</option>
+      {/each}
     </select>
   {/snippet}
   {#snippet after()}

@@ -360,7 +360,12 @@
   committed={isReadCommitted}
   control={showsControlRecords}
 >
-  {#each [{ part: 'key', decoder: keyDecoder }, { part: 'value', decoder: valueDecoder }] as const as { part, decoder } (part)}
+  {#each
+    [
+      { part: 'key', decoder: keyDecoder },
+      { part: 'value', decoder: valueDecoder },
+    ] as const as { part, decoder } (part)
+  }
     <DecoderChoice
       {part}
       {decoder}
@@ -418,14 +423,16 @@
       {deletedCount}
       onagain={() => (reloadCount += 1)}
       older={startKind === 'last' ? olderOffsetCount + feed.older : null}
-      onolder={rows.length < retainedRecordsMax && (feed.older > 0 || (olderOffsetCount > 0 && !searching))
-        ? showOlder
-        : undefined}
+      onolder={
+        rows.length < retainedRecordsMax && (feed.older > 0 || (olderOffsetCount > 0 && !searching))
+          ? showOlder
+          : undefined
+      }
       onfurther={searching && olderOffsetCount > 0 && (rows.length > 0 || feed.stopped) ? searchFurtherBack : undefined}
       onunsort={sort === null ? undefined : () => (sort = null)}
-      onnewest={startKind === 'live' && sort === null && firstSeen !== undefined && firstSeen !== rows[0]
-        ? follow
-        : undefined}
+      onnewest={
+        startKind === 'live' && sort === null && firstSeen !== undefined && firstSeen !== rows[0] ? follow : undefined
+      }
     />
   {/snippet}
 </SplitPane>

@@ -40,40 +40,40 @@
   {#if part === 'value'}
     {#if isMatchElsewhere}
       {const excerpt = $derived(headerLines.map((line) => excerptAtMatch(line, search)).find((each) => each !== null))}
-      {#if excerpt === undefined}<Badge tip="The match is in a part or a spelling that this row does not show">
-          open to see the match
-        </Badge>
-      {:else}<span class="header mono truncate" data-tip="The match is in a header">
+      {#if excerpt === undefined}
+        <Badge tip="The match is in a part or a spelling that this row does not show">open to see the match</Badge>
+      {:else}
+        <span class="header mono truncate" data-tip="The match is in a header">
           <ColoredText text={excerpt} {search} />
-        </span>{/if}
-    {:else if message.headers.length > 0 && search === ''}<Badge
-        tip={message.headers.map((header) => formatHeaderName(header.key)).join(', ')}
-      >
+        </span>
+      {/if}
+    {:else if message.headers.length > 0 && search === ''}
+      <Badge tip={message.headers.map((header) => formatHeaderName(header.key)).join(', ')}>
         {plural(message.headers.length, 'header')}
-      </Badge>{/if}
-    {#if message.transaction === 'aborted'}<Badge
-        tone="lost"
-        tip="Its transaction was aborted: read_committed consumers never see it"
-      >
-        aborted
-      </Badge>{:else if message.transaction === 'open'}<Badge
-        tone="degraded"
-        tip="Its transaction is still open, or its outcome is unknown"
-      >
-        open
-      </Badge>{:else if message.transaction === 'committed'}<Badge tip="Written in a transaction that was committed">
-        txn
-      </Badge>{/if}
+      </Badge>
+    {/if}
+    {#if message.transaction === 'aborted'}
+      <Badge tone="lost" tip="Its transaction was aborted: read_committed consumers never see it">aborted</Badge>
+    {:else if message.transaction === 'open'}
+      <Badge tone="degraded" tip="Its transaction is still open, or its outcome is unknown">open</Badge>
+    {:else if message.transaction === 'committed'}
+      <Badge tip="Written in a transaction that was committed">txn</Badge>
+    {/if}
   {/if}
-  {#if shown === null && part === 'value'}<Badge tip="A null value: compaction removes its key">
-      tombstone
-    </Badge>{:else if shown === null || shown.text === ''}<span class="null">
+  {#if shown === null && part === 'value'}
+    <Badge tip="A null value: compaction removes its key">tombstone</Badge>
+  {:else if shown === null || shown.text === ''}
+    <span class="null">
       {shown === null ? 'null' : 'empty'}
-    </span>{:else}{#if shown.problem !== null}<Badge tone="degraded" tip={shown.problem}>
-        not decoded
-      </Badge>{:else if shown.guess !== null}<span class="null" data-tip="A guess: {shown.guess}">
-        guess
-      </span>{:else if shown.kind === 'hex'}<span class="null" data-tip="Binary data, shown as hex">hex</span>{/if}<span
+    </span>
+  {:else}
+    {#if shown.problem !== null}
+      <Badge tone="degraded" tip={shown.problem}>not decoded</Badge>
+    {:else if shown.guess !== null}
+      <span class="null" data-tip="A guess: {shown.guess}">guess</span>
+    {:else if shown.kind === 'hex'}
+      <span class="null" data-tip="Binary data, shown as hex">hex</span>
+    {/if}<span
       class={[
         'mono truncate',
         { 'keep-end': keepsEnd && excerptAtMatch(shown.text, search) === null, partial: otherFields !== null },
@@ -83,7 +83,8 @@
       <bdi dir="ltr">
         <ColoredText text={cellText(otherFields === null ? shown : { ...shown, text: otherFields }, search)} {search} />
       </bdi>
-    </span>{/if}
+    </span>
+  {/if}
 {/if}
 
 <style>

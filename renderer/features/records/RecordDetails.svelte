@@ -127,13 +127,11 @@
     {#snippet facts()}<span class="offset">@ {formatCount(message.offset)}</span>{/snippet}
     {#snippet actions()}
       {#if onopen}<Button size="small" onclick={onopen}>Open in topic</Button>{/if}
-      {#if onagain}<Button
-          size="small"
-          tip="Opens the Produce dialog with a copy of this record"
-          onclick={() => onagain(message)}
-        >
+      {#if onagain}
+        <Button size="small" tip="Opens the Produce dialog with a copy of this record" onclick={() => onagain(message)}>
           Produce again…
-        </Button>{/if}
+        </Button>
+      {/if}
       <Button
         size="small"
         tip="Show the record in its log segment"
@@ -145,8 +143,11 @@
       <CloseButton label="Close the record" onclick={onclose} />
     {/snippet}
   </PanelHead>
-  {#if message.isLost}<FormWarning>This record was truncated from the log, and no longer exists.</FormWarning>
-  {:else if message.control === null}<RecordActions {topic} {message} />{/if}
+  {#if message.isLost}
+    <FormWarning>This record was truncated from the log, and no longer exists.</FormWarning>
+  {:else if message.control === null}
+    <RecordActions {topic} {message} />
+  {/if}
   <Tabs
     label="Record parts"
     current={tab}
@@ -232,9 +233,11 @@
             isJson={decoded?.kind === 'json' || undefined}
             countMax={coloredTokensMax}
           /></pre>
-        {#if isLong}<p class="caption padded">
+        {#if isLong}
+          <p class="caption padded">
             The first {formatCount(textShownMax)} characters are shown. Copy and Save include everything.
-          </p>{/if}
+          </p>
+        {/if}
       {/if}
     {/if}
   </Tabs>

@@ -97,32 +97,36 @@
     {#if deletedCount > 0}<span class="degraded">{formatCount(deletedCount)} since deleted</span>{/if}
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older records dropped</span>{/if}
     {#if hasRange && !live && unreadCount === 0}
-      {#if searching}<span data-tip={rangeTip}>
+      {#if searching}
+        <span data-tip={rangeTip}>
           {summarizeSearchedRange(feed.started, feed.positions, requestedBounds, feed.scanned)}
           {#if chosenStart}from that {chosenStart}{/if}
         </span>
-      {:else if older !== null}<span>{older > 0 ? 'the newest' : 'nothing older'}</span>
+      {:else if older !== null}
+        <span>{older > 0 ? 'the newest' : 'nothing older'}</span>
         {#if leftOut.length > 0}<span class="degraded">none from {formatPartitionList(leftOut)}</span>{/if}
       {/if}
     {/if}
     {#if onunsort}<span class="degraded">only these loaded rows are sorted</span>{/if}
     {#if feed.stopped}<span class="degraded">stopped</span>{/if}
-    {#if feed.failed > 0}<span class="degraded">
-        {formatCount(feed.failed)} could not be evaluated by the filter
-      </span>{/if}
-    {#if feed.unanswered.length > 0}<span class="lost">
-        {formatPartitionList(feed.unanswered)} not read: {rejection ?? 'no leader responded'}
-      </span>{/if}
-    {#each feed.problems as problem (problem.partition)}<span class="lost">
-        partition {problem.partition}: {problem.message}
-      </span>{/each}
+    {#if feed.failed > 0}
+      <span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span>
+    {/if}
+    {#if feed.unanswered.length > 0}
+      <span class="lost">{formatPartitionList(feed.unanswered)} not read: {rejection ?? 'no leader responded'}</span>
+    {/if}
+    {#each feed.problems as problem (problem.partition)}
+      <span class="lost">partition {problem.partition}: {problem.message}</span>
+    {/each}
     {#if live && !feed.paused && (feed.refusal !== null || hasNoReadablePartition)}
       <span class="lost" data-tip={feed.refusal?.message}>interrupted, retrying</span>
     {:else if live}
       <span class={feed.paused ? 'degraded' : 'ok'}>
         {feed.paused ? `paused, ${formatCount(waiting)} new` : 'live'}
       </span>
-    {:else if feed.loading && !isAwaitingFirstResponse}<span>reading…</span>{/if}
+    {:else if feed.loading && !isAwaitingFirstResponse}
+      <span>reading…</span>
+    {/if}
   </div>
   {#if onunsort}<Button size="small" onclick={onunsort}>Clear sorting</Button>{/if}
   {#if searching}<SearchAllButton />{/if}
@@ -133,12 +137,14 @@
   {#if !live && !isPerKey && !feed.loading && !feed.atEnd && !hasReadFailed && feed.positions.length > 0}
     <Button size="small" onclick={() => void feed.more()}>{searching ? 'Continue search' : 'Next 200'}</Button>
   {/if}
-  {#if !live && !hasReadFailed && feed.startedWallMs !== null}<span class="age">
-      as of {formatTime(feed.startedWallMs)}
-    </span>{/if}
-  {#if !live}<Button size="small" look="quiet" onclick={onagain}>
+  {#if !live && !hasReadFailed && feed.startedWallMs !== null}
+    <span class="age">as of {formatTime(feed.startedWallMs)}</span>
+  {/if}
+  {#if !live}
+    <Button size="small" look="quiet" onclick={onagain}>
       {waiting > 0 && !feed.loading ? `Refresh (${formatCount(waiting)} new)` : 'Refresh'}
-    </Button>{/if}
+    </Button>
+  {/if}
 </div>
 
 <style>

@@ -185,22 +185,20 @@
     />
   {/if}
 {/snippet}
-{#snippet fieldCell(row: RecordView, field: string)}<FieldCell
+{#snippet fieldCell(row: RecordView, field: string)}
+  <FieldCell
     message={row}
     {field}
     searches={[router.query('text'), ...findSoughtTexts(expression, field)]}
     keepsEnd={columnsKeepingEnd.includes(field)}
-  />{/snippet}
-{#snippet keyCell(row: RecordView)}<RecordCell
-    message={row}
-    part="key"
-    keepsEnd={columnsKeepingEnd.includes('key')}
-  />{/snippet}
-{#snippet valueCell(row: RecordView, _id: string, shownColumns: readonly string[])}<RecordCell
-    message={row}
-    part="value"
-    {shownColumns}
-  />{/snippet}
+  />
+{/snippet}
+{#snippet keyCell(row: RecordView)}
+  <RecordCell message={row} part="key" keepsEnd={columnsKeepingEnd.includes('key')} />
+{/snippet}
+{#snippet valueCell(row: RecordView, _id: string, shownColumns: readonly string[])}
+  <RecordCell message={row} part="value" {shownColumns} />
+{/snippet}
 
 <DataTable
   bind:this={table}

@@ -112,7 +112,8 @@
     <div class="head">
       <span class="label">Schema</span>
       <label class="file">
-        From a file: <input
+        From a file:
+        <input
           type="file"
           accept=".avsc,.avdl,.json,.proto,.txt"
           onchange={(event) => void load(event.currentTarget.files?.[0])}
@@ -120,13 +121,14 @@
       </label>
     </div>
     <CodeEditor bind:text language="json" label="Schema" height={220} />
-    {#if oversizedFileName !== null}<p class="problem" role="alert">
-        {oversizedFileName} is too large. {sizeLimitText}
-      </p>{/if}
-    {#if tooLong}<p class="problem" role="alert">{sizeLimitText}</p>
-    {:else if validation.problem}<p class="problem" role="alert">
-        The schema can’t be used: {validation.problem}.
-      </p>{/if}
+    {#if oversizedFileName !== null}
+      <p class="problem" role="alert">{oversizedFileName} is too large. {sizeLimitText}</p>
+    {/if}
+    {#if tooLong}
+      <p class="problem" role="alert">{sizeLimitText}</p>
+    {:else if validation.problem}
+      <p class="problem" role="alert">The schema can’t be used: {validation.problem}.</p>
+    {/if}
   </DialogForm>
 </Dialog>
 

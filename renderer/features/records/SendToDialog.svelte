@@ -206,13 +206,15 @@
     onclose={() => (open = false)}
     submit={stopped === null ? 'Send' : 'Continue'}
     close="Close"
-    disabled={isSending ||
+    disabled={
+      isSending ||
       sendable.length === 0 ||
       target === '' ||
       isCheckingSchema ||
       isCheckingKeys ||
       needsTimestampChoice ||
-      !isMaskingValid}
+      !isMaskingValid
+    }
   >
     <fieldset class={{ two: masking !== null }} disabled={isLocked}>
       {#if hasClusterChoice}
@@ -228,10 +230,9 @@
           {/snippet}
         </Field>
       {/if}
-      {#if otherCluster !== null && snapshot.refusal !== null}<RefusalBox
-          refusal={snapshot.refusal}
-          onretry={loadOtherCluster}
-        />{/if}
+      {#if otherCluster !== null && snapshot.refusal !== null}
+        <RefusalBox refusal={snapshot.refusal} onretry={loadOtherCluster} />
+      {/if}
       <Field label="Topic" wide={!hasClusterChoice}>
         {#snippet control(props)}
           <select {...props} bind:value={target} onchange={() => (refusal = null)}>
@@ -278,7 +279,9 @@
         bind:isChecking={isCheckingKeys}
       />
     {/if}
-    {#if !samePartition && partitioner === 'murmur2' && sendable.some(({ key, value }) => key !== null && value === null)}
+    {#if
+      !samePartition && partitioner === 'murmur2' && sendable.some(({ key, value }) => key !== null && value === null)
+    }
       <TombstoneWarning
         partitionCount={targets.find((one) => one.topic === target)?.partitionCount ?? 0}
         advice="If both topics are partitioned alike, keep the partition numbers."
@@ -297,13 +300,15 @@
         {/if}
       {/key}
     {/if}
-    {#if target !== ''}<SchemaConsent
+    {#if target !== ''}
+      <SchemaConsent
         topic={target}
         {unframed}
         source={target}
         other={otherCluster}
         bind:isChecking={isCheckingSchema}
-      />{/if}
+      />
+    {/if}
     {#if keepTime && target !== ''}
       <RetentionWarning
         topic={target}

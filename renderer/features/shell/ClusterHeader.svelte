@@ -48,14 +48,16 @@
       : ''}
   </span>
   {#if projectLink}<ProjectChip link={projectLink} />{/if}
-  {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}<Chip
-      tip="The program that this cluster’s brokers run"
-    >
+  {#if facts.engine !== undefined && facts.engine.name !== 'highwater'}
+    <Chip tip="The program that this cluster’s brokers run">
       {formatBrokerEngine(facts.engine)}
-    </Chip>{/if}
-  {#if facts.profile !== null}<Chip tip={timingProfileDescriptions[facts.profile]}>
+    </Chip>
+  {/if}
+  {#if facts.profile !== null}
+    <Chip tip={timingProfileDescriptions[facts.profile]}>
       {facts.profile === 'laptop' ? 'short timeouts' : 'Kafka’s timeouts'}
-    </Chip>{/if}
+    </Chip>
+  {/if}
   {#if facts.external?.isReadOnly}<Chip tip="Highwater refuses all changes here">read-only</Chip>{/if}
   <span class="space"></span>
   <div class="bootstrap">

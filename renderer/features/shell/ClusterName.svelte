@@ -13,13 +13,17 @@
 </script>
 
 <h1 data-tip={tip}>
-  {#if showsIncidentCluster}<span class="temporary">Temporary cluster</span>{:else}<Menu {items} align="start">
+  {#if showsIncidentCluster}
+    <span class="temporary">Temporary cluster</span>
+  {:else}
+    <Menu {items} align="start">
       {#snippet trigger({ props })}
         <button {...props} type="button" aria-label="Cluster {currentWorkspace?.name ?? name}, show its menu">
           <span class="truncate">{currentWorkspace?.name ?? name}</span><ChevronDown size={14} />
         </button>
       {/snippet}
-    </Menu>{/if}
+    </Menu>
+  {/if}
 </h1>
 {#if environment}<Badge tone={environment.tone} tip={environment.meaning}>{environment.word}</Badge>{/if}
 

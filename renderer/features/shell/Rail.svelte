@@ -132,9 +132,13 @@
       data-tip="Theme: {themeNames[preferences.theme]} (T)"
       onclick={() => preferences.nextTheme()}
     >
-      {#if preferences.theme === 'system'}<Monitor size={16} />{:else if preferences.theme === 'dark'}<Moon
-          size={16}
-        />{:else}<Sun size={16} />{/if}
+      {#if preferences.theme === 'system'}
+        <Monitor size={16} />
+      {:else if preferences.theme === 'dark'}
+        <Moon size={16} />
+      {:else}
+        <Sun size={16} />
+      {/if}
     </button>
   </div>
 </nav>

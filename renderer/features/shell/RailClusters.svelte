@@ -42,9 +42,11 @@
       <StateGlyph shape={status.shape} tone={status.tone} size={10} />
       <span class="cluster-name">{workspace.name}</span>
       <span class="cluster-state">{status.word}</span>
-      {#if workspace.openJobs}<span class="jobs">
+      {#if workspace.openJobs}
+        <span class="jobs">
           {workspace.openJobs.every(({ isRunning }) => isRunning) ? 'Job running' : 'Unfinished job'}
-        </span>{/if}
+        </span>
+      {/if}
     </a>
   {/each}
 </div>

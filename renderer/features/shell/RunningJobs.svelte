@@ -14,8 +14,9 @@
     {#each jobs.running as job (job.id)}
       {const { title, account, progress, warning } = $derived(summarizeJob(job))}
       <div class="job">
-        {#if progress.of !== null}<progress aria-label={title} value={progress.done} max={Math.max(1, progress.of)}
-          ></progress>{/if}
+        {#if progress.of !== null}
+          <progress aria-label={title} value={progress.done} max={Math.max(1, progress.of)}></progress>
+        {/if}
         <span class="text" data-tip={account.join(' ')}>
           <strong>{title}</strong>
           {progress.text}

@@ -50,8 +50,11 @@
 <RunningJobs />
 <footer class={['bar', { old: freshness === 'disconnected' || freshness === 'unreachable' }]}>
   <!-- A drill's replay shows another cluster, or an earlier state of this one. -->
-  {#if showsIncidentCluster}<span class="item">The exercise’s cluster:</span>
-  {:else if router.route.screen === 'drills'}<span class="item">Your cluster now:</span>{/if}
+  {#if showsIncidentCluster}
+    <span class="item">The exercise’s cluster:</span>
+  {:else if router.route.screen === 'drills'}
+    <span class="item">Your cluster now:</span>
+  {/if}
   <span class={['item', { alarm: upCount < brokers.length }]}>
     <!-- While polls fail, for example after a rejected login, nothing shows that a broker is still up. -->
     {#if external?.isOld === true && upCount > 0}

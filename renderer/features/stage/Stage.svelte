@@ -142,7 +142,9 @@
       {@render props.children?.()}
     </div>
   {/if}
-  {#if props.consumers}{@render props.consumers()}{:else}
+  {#if props.consumers}
+    {@render props.consumers()}
+  {:else}
     {#if stage.controllers.length > 0 && size !== null && !isText}
       <StageControllers
         {stage}
@@ -158,9 +160,9 @@
       class="view"
       role="group"
       aria-label="Cluster diagram"
-      tabindex={isText || width > (size?.width ?? width) || layout.height > (size?.height ?? Infinity) + 1
-        ? 0
-        : undefined}
+      tabindex={
+        isText || width > (size?.width ?? width) || layout.height > (size?.height ?? Infinity) + 1 ? 0 : undefined
+      }
       style:min-height={heightMin === null ? null : `${heightMin}px`}
       {@attach observeSize((box) => (size = { width: box.width, height: box.height }))}
     >
@@ -181,7 +183,8 @@
           {/each}
           {#each stage.brokers as broker (broker.id)}
             {const box = $derived(layout.brokers.get(broker.id))}
-            {#if box}<StageBroker
+            {#if box}
+              <StageBroker
                 {stage}
                 {broker}
                 {box}
@@ -189,7 +192,8 @@
                 showsLoad={props.showsLoad}
                 controls={props.brokerControls}
                 onopen={props.onbroker}
-              />{/if}
+              />
+            {/if}
           {/each}
           <!-- The mark is keyed by partition, so that the same element moves to the new leader after an election. -->
           {#key `${stage.topic}-${stage.focus?.partition}`}

@@ -18,11 +18,11 @@
     onchange={(event) => onchange(event.currentTarget.value)}
   >
     {#if topic === ''}<option value="" hidden></option>{/if}
-    {#each hasInteracted || topics.length <= eagerMax ? topics : [topic || topics[0]] as name (name)}<option
-        value={name}
-      >
+    {#each hasInteracted || topics.length <= eagerMax ? topics : [topic || topics[0]] as name (name)}
+      <option value={name}>
         {name}
-      </option>{/each}
+      </option>
+    {/each}
   </select>
 {/if}
 

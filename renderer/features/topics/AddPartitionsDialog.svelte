@@ -74,8 +74,8 @@
     />
     <ul class="consequences">
       <li>
-        About {formatPercent(repartitionedKeyFraction(count, Math.max(count, newCount || 0)))} of all keys will map to a different
-        partition. Consumers can read new records of such a key before its old ones.
+        About {formatPercent(repartitionedKeyFraction(count, Math.max(count, newCount || 0)))} of all keys will map to a
+        different partition. Consumers can read new records of such a key before its old ones.
       </li>
       <li>Existing records stay in their partitions. Partitions can't be removed again.</li>
     </ul>

@@ -146,9 +146,11 @@
       {#snippet control(props)}
         {#if options && !config.readOnly}
           <select {...props} bind:value={() => text, setText}>
-            {#each options.includes(text) ? options : [...options, text] as option (option)}<option value={option}>
+            {#each options.includes(text) ? options : [...options, text] as option (option)}
+              <option value={option}>
                 {option}
-              </option>{/each}
+              </option>
+            {/each}
           </select>
         {:else}
           <input
@@ -162,9 +164,9 @@
         {/if}
       {/snippet}
     </Field>
-    {#if note?.unit && !config.readOnly}<p class="caption">
-        You can add a unit, as in {note.unit === 'ms' ? '30s, 12h or 3d' : '500MB or 1GiB'}.
-      </p>{/if}
+    {#if note?.unit && !config.readOnly}
+      <p class="caption">You can add a unit, as in {note.unit === 'ms' ? '30s, 12h or 3d' : '500MB or 1GiB'}.</p>
+    {/if}
     <div class="buttons">
       <Button
         look="quiet"
@@ -181,7 +183,11 @@
   </form>
   <h3>Value sources</h3>
   <ol>
-    {#each config.synonyms.length > 0 ? config.synonyms : [{ name: config.name, value: config.value, source: config.source }] as synonym, index (index)}
+    {#each
+      config.synonyms.length > 0
+        ? config.synonyms
+        : [{ name: config.name, value: config.value, source: config.source }] as synonym, index (index)
+    }
       <li class={{ wins: index === 0 }}>
         <span class="from">{configSourceLabels[synonym.source].word}</span>
         <span class="mono truncate">{synonym.value ?? '—'}</span>

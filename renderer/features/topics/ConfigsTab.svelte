@@ -78,12 +78,16 @@
 {/snippet}
 {#snippet sourceCell(row: ConfigView)}
   {const source = $derived(configSourceLabels[row.source])}
-  {#if row.source === 'default'}<span class="readable" data-tip={source.meaning}>{source.word}</span>
-  {:else}<Badge tone={row.source === 'topic' ? 'accent' : 'plain'} tip={source.meaning}>{source.word}</Badge>{/if}
+  {#if row.source === 'default'}
+    <span class="readable" data-tip={source.meaning}>{source.word}</span>
+  {:else}
+    <Badge tone={row.source === 'topic' ? 'accent' : 'plain'} tip={source.meaning}>{source.word}</Badge>
+  {/if}
 {/snippet}
 {#snippet editor()}
   {#if selected}
-    {#key selected.name}<ConfigEditor
+    {#key selected.name}
+      <ConfigEditor
         {topic}
         config={selected}
         bind:edit
@@ -92,7 +96,8 @@
           edit = null;
           router.setQuery({ config: null });
         }}
-      />{/key}
+      />
+    {/key}
   {/if}
 {/snippet}
 

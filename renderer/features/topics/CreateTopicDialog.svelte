@@ -163,7 +163,8 @@
           bind:value={configText}
           bind:this={configsField}
           spellcheck="false"
-          placeholder="min.insync.replicas=2"></textarea>
+          placeholder="min.insync.replicas=2"
+        ></textarea>
       {/snippet}
     </Field>
     {#if model.current.facts.quorum.leaderId === null && model.current.facts.external === null}

@@ -57,13 +57,13 @@
     {:else}
       <ul class="consequences">
         {#if topics.length > 1}<li>{formatShortList(topics)}.</li>{/if}
-        {#if topics.length > 0}{#key topics}<TopicActivityNote {topics} />{/key}{/if}
+        {#if topics.length > 0}
+          {#key topics}<TopicActivityNote {topics} />{/key}
+        {/if}
         <li>
-          {plural(partitions.length, 'partition')} on {plural(
-            new Set(replicas.map(({ brokerId }) => brokerId)).size,
-            'broker',
-          )}, {totalRecordsText(partitions)}, {totalBytesText(replicas)} on the brokers’ disks with all replicas, when last
-          sampled.
+          {plural(partitions.length, 'partition')} on
+          {plural(new Set(replicas.map(({ brokerId }) => brokerId)).size, 'broker')}, {totalRecordsText(partitions)},
+          {totalBytesText(replicas)} on the brokers’ disks with all replicas, when last sampled.
         </li>
         <li>
           {groups.length === 0

@@ -278,12 +278,15 @@
       <DataTable {rows} {columns} keyOf={topicPartitionNameOf} label="Replicas by partition" />
     </div>
     <p class="note" role="status">
-      {#if plan.size === 0}{note || (moving.length > 0 ? '' : 'Select the brokers for each partition.')}
-      {:else if cost.byBroker.size === 0}{plural(plan.size, 'partition')}
-        {plan.size === 1 ? 'changes' : 'change'}, nothing is copied.
-      {:else}{plural(plan.size, 'partition')}
-        {plan.size === 1 ? 'changes' : 'change'}: {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
-        {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.{/if}
+      {#if plan.size === 0}
+        {note || (moving.length > 0 ? '' : 'Select the brokers for each partition.')}
+      {:else if cost.byBroker.size === 0}
+        {plural(plan.size, 'partition')} {plan.size === 1 ? 'changes' : 'change'}, nothing is copied.
+      {:else}
+        {plural(plan.size, 'partition')} {plan.size === 1 ? 'changes' : 'change'}:
+        {cost.isPartial ? 'at least ' : ''}{formatBytes(cost.bytes)} are copied,
+        {[...cost.byBroker].map(([id, bytes]) => `${formatBytes(bytes)} to broker ${id}`).join(', ')}.
+      {/if}
       {#if progress.obstacle}<span class="degraded">{progress.obstacle}</span>{/if}
       {#if planWarning !== ''}<span class="degraded">{planWarning}</span>{/if}
     </p>

@@ -8,8 +8,10 @@
   const { value, refusal } = $derived(review.preview);
 </script>
 
-{#if refusal}<RefusalBox {refusal} onretry={review.reload} />
-{:else if value === null}<p class="note">Checking the effect on the cluster…</p>
+{#if refusal}
+  <RefusalBox {refusal} onretry={review.reload} />
+{:else if value === null}
+  <p class="note">Checking the effect on the cluster…</p>
 {:else if value.obstacles.length > 0}
   <RefusalBox
     refusal={{ code: 'CANNOT_START', message: value.obstacles.join(' '), advice: null }}

@@ -123,17 +123,17 @@
   <a href={router.href('topics', [topic, row.partition])} tabindex="-1">{row.partition}</a>
 {/snippet}
 {#snippet leaderCell(row: PartitionView)}
-  {#if hasNoLeaderInMetadata(row)}<StateGlyph shape="ring" tone="lost" /><span class="lost">no leader</span>
+  {#if hasNoLeaderInMetadata(row)}
+    <StateGlyph shape="ring" tone="lost" /><span class="lost">no leader</span>
   {:else if isLeaderless(row)}
     <StateGlyph shape={deadLeaderStyle.shape} tone="lost" /><span class="lost" data-tip={deadLeaderStyle.meaning}>
       broker {row.leader}, down
     </span>
-  {:else}<StateGlyph shape="diamond" tone="accent" />broker {row.leader}{#if row.leader !== preferredLeader(row)}<span
-        class="note"
-        data-tip="Broker {preferredLeader(row)} is the preferred leader"
-      >
-        ≠ pref
-      </span>{/if}{/if}
+  {:else}
+    <StateGlyph shape="diamond" tone="accent" />broker {row.leader}{#if row.leader !== preferredLeader(row)}
+      <span class="note" data-tip="Broker {preferredLeader(row)} is the preferred leader">≠ pref</span>
+    {/if}
+  {/if}
 {/snippet}
 {#snippet epochCell(row: PartitionView)}<EpochMark epoch={row.leaderEpoch} />{/snippet}
 {#snippet replicasCell(row: PartitionView)}
@@ -152,9 +152,9 @@
       {obstacle ? 'move blocked' : share === null ? 'moving' : formatPercent(share)}
     </span>
   {/if}
-  {#if isUnderReplicated(row)}<span class="degraded">
-      {row.inSyncReplicas.length}/{row.replicas.length - (row.move?.adding.length ?? 0)}
-    </span>{/if}
+  {#if isUnderReplicated(row)}
+    <span class="degraded">{row.inSyncReplicas.length}/{row.replicas.length - (row.move?.adding.length ?? 0)}</span>
+  {/if}
 {/snippet}
 {#snippet stripCell(row: PartitionView)}<PartitionStrip partition={row} groups={positionsOf(row)} />{/snippet}
 

@@ -9,9 +9,9 @@
   const charactersMax = 4;
 </script>
 
-{#if rack !== null}<small data-tip="Rack {rack}">
-    ({rack.length > charactersMax ? `…${rack.slice(1 - charactersMax)}` : rack})
-  </small>{/if}
+{#if rack !== null}
+  <small data-tip="Rack {rack}">({rack.length > charactersMax ? `…${rack.slice(1 - charactersMax)}` : rack})</small>
+{/if}
 
 <style>
   small {

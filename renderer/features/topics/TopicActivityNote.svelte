@@ -17,8 +17,11 @@
 </script>
 
 <li class={{ written: writes?.isWritten }}>
-  {#if activity.refusal}The last write is unknown: {activity.refusal.message}.
-  {:else}{writes?.text ?? 'Reading the last write…'}{/if}
+  {#if activity.refusal}
+    The last write is unknown: {activity.refusal.message}.
+  {:else}
+    {writes?.text ?? 'Reading the last write…'}
+  {/if}
 </li>
 
 <style>

@@ -333,7 +333,9 @@
     <StateGlyph shape="disc" tone="accent" /><span data-tip={describeReassignmentProgress(row.moves)}>
       {row.moves.partitions} moving{row.moves.share === null ? '' : `, ${formatPercent(row.moves.share)}`}
     </span>
-  {:else}<StateGlyph shape="disc" tone="ok" /><span class="quiet">all in sync</span>{/if}
+  {:else}
+    <StateGlyph shape="disc" tone="ok" /><span class="quiet">all in sync</span>
+  {/if}
 {/snippet}
 
 {#snippet lastWriteCell({ topic }: TopicRow)}
@@ -364,9 +366,11 @@
     {const bytes = $derived(dailyBytes(activity) ?? 0)}
     <span
       class={{ quiet: bytes === 0 }}
-      data-tip={activity.growth === null
-        ? 'The size of every partition must be observed for at least 15 s'
-        : `It ${describeGrowth(activity.growth)}`}
+      data-tip={
+        activity.growth === null
+          ? 'The size of every partition must be observed for at least 15 s'
+          : `It ${describeGrowth(activity.growth)}`
+      }
     >
       {formatGrowth(activity.growth)}
     </span>
@@ -380,23 +384,23 @@
   {const keeps = $derived(activities.get(topic)?.keeps)}
   {#if keeps?.kind === 'known'}
     <span class="truncate" data-tip={formatKeptRecords(keeps)}>{formatKeptRecords(keeps)}</span>
-  {:else if keeps !== undefined}<span class="quiet" data-tip={keeps.reason}>unknown</span>{/if}
+  {:else if keeps !== undefined}
+    <span class="quiet" data-tip={keeps.reason}>unknown</span>
+  {/if}
 {/snippet}
 
 <PageHead title="Topics">
   {#snippet facts()}
     <span>
-      {shown.length < total ? `${formatCount(shown.length)} of ` : ''}{plural(Math.max(total, shown.length), 'topic')}, {formatCompactNumber(
-        partitionCount,
-      )}
+      {shown.length < total ? `${formatCount(shown.length)} of ` : ''}{plural(Math.max(total, shown.length), 'topic')},
+      {formatCompactNumber(partitionCount)}
       {partitionCount === 1 ? 'partition' : 'partitions'}
     </span>
-    {#if hiddenInternalCount > 0 && condition === 'all' && words.length === 0}<span
-        class="caption"
-        data-tip={hiddenTopicsTip}
-      >
+    {#if hiddenInternalCount > 0 && condition === 'all' && words.length === 0}
+      <span class="caption" data-tip={hiddenTopicsTip}>
         {plural(hiddenInternalCount, 'hidden topic')}
-      </span>{/if}
+      </span>
+    {/if}
   {/snippet}
   {#snippet actions()}
     <Button
@@ -422,9 +426,11 @@
       size="small"
       look="danger"
       disabled={deletable.length === 0 || deletable.length > topicsPerDeleteRequestMax}
-      tip={deletable.length > topicsPerDeleteRequestMax
-        ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
-        : undefined}
+      tip={
+        deletable.length > topicsPerDeleteRequestMax
+          ? `At most ${formatCount(topicsPerDeleteRequestMax)} at once`
+          : undefined
+      }
       onclick={() => (screen.topicsToDelete = deletable)}
     >
       Delete…
@@ -479,9 +485,11 @@
     {#snippet empty()}
       {#if total > 0}
         <EmptyState
-          title={condition === 'empty' || condition === 'quiet'
-            ? idleTitles[condition]
-            : emptyListTitle('topic', filter, condition)}
+          title={
+            condition === 'empty' || condition === 'quiet'
+              ? idleTitles[condition]
+              : emptyListTitle('topic', filter, condition)
+          }
         >
           Searched {plural(rows.length, 'topic')}.
           {#snippet actions()}
@@ -501,11 +509,15 @@
   </DataTable>
   {#if total > 0}
     <p class="caption foot">
-      {#if polled.refusal !== null}The last write, the growth and the retention could not be read: {polled.refusal
-          .message}.
-      {:else if polled.isOutdated}The last write, the growth and the retention are out of date.
-      {:else if growthPeriodMs === 0}Growth is unknown until the sizes have been observed for a while.
-      {:else}Growth is from the last {formatGrowthPeriod(growthPeriodMs)}.{/if}
+      {#if polled.refusal !== null}
+        The last write, the growth and the retention could not be read: {polled.refusal.message}.
+      {:else if polled.isOutdated}
+        The last write, the growth and the retention are out of date.
+      {:else if growthPeriodMs === 0}
+        Growth is unknown until the sizes have been observed for a while.
+      {:else}
+        Growth is from the last {formatGrowthPeriod(growthPeriodMs)}.
+      {/if}
       {#if hasTimestamps}* This time is a record’s timestamp, which its producer can choose.{/if}
     </p>
   {/if}

@@ -222,7 +222,8 @@
     {#if view}<TopicFields {topic} /><CopyButton text={topic} label="Copy the topic's name" />{/if}
   {/snippet}
   {#snippet tabs()}
-    {#if view}<TabList
+    {#if view}
+      <TabList
         id={uid}
         label="About {topic}"
         current={tab}
@@ -236,7 +237,8 @@
             : [{ id: searchTabId, label: 'Find what breaks it', count: isSearching ? 'running' : undefined }]),
         ]}
         onchange={showTab}
-      />{/if}
+      />
+    {/if}
   {/snippet}
 
   {#snippet actions()}
@@ -278,9 +280,12 @@
         </FormWarning>
       {/if}
       <TabPanel id={uid} current={tab}>
-        {#if tab === 'messages'}<RecordBrowser bind:this={browser} {topic} {isNewTopic} />
-        {:else if tab === 'configs'}<ConfigsTab {topic} bind:edit={configEdit} />
-        {:else if tab === searchTabId}{@render search(view.topicId)}
+        {#if tab === 'messages'}
+          <RecordBrowser bind:this={browser} {topic} {isNewTopic} />
+        {:else if tab === 'configs'}
+          <ConfigsTab {topic} bind:edit={configEdit} />
+        {:else if tab === searchTabId}
+          {@render search(view.topicId)}
         {:else if tab === 'clients'}
           <PanelHead title="Groups" />
           <TopicGroupsTab {topic} {groups} />

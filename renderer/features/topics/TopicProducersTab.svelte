@@ -86,9 +86,9 @@
     onopen={(row) => router.go('producers', ['client'], { id: row.clientId })}
   >
     {#snippet empty()}
-      {#if feed.isLoaded}<EmptyState title="No producer has been seen">
-          This list covers {feed.scopeText}.
-        </EmptyState>{/if}
+      {#if feed.isLoaded}
+        <EmptyState title="No producer has been seen">This list covers {feed.scopeText}.</EmptyState>
+      {/if}
     {/snippet}
   </DataTable>
 {/if}

@@ -92,9 +92,11 @@
 <Dialog
   changesCluster
   bind:open
-  title={only === null
-    ? `Elect leaders of ${topic} from outside the ISR?`
-    : `Elect a leader of ${topic}-${only} from outside the ISR?`}
+  title={
+    only === null
+      ? `Elect leaders of ${topic} from outside the ISR?`
+      : `Elect a leader of ${topic}-${only} from outside the ISR?`
+  }
   width={600}
 >
   <DialogForm
@@ -109,18 +111,23 @@
     <div class="table" style:height="min(40vh, {30 + 28 * Math.max(1, losses.length)}px)">
       <DataTable rows={losses} {columns} keyOf={(row) => row.partition} label="Possible data loss">
         {#snippet empty()}
-          {#if response.loading}<p class="none">Comparing the replicas’ logs…</p>
-          {:else if response.value}<p class="none">Every partition has a leader again.</p>{/if}
+          {#if response.loading}
+            <p class="none">Comparing the replicas’ logs…</p>
+          {:else if response.value}
+            <p class="none">Every partition has a leader again.</p>
+          {/if}
         {/snippet}
       </DataTable>
     </div>
     <ul class="consequences">
       <li role="status">
-        {#if chosen.length > 0}{describeTotalRecordsAtRisk(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
+        {#if chosen.length > 0}
+          {describeTotalRecordsAtRisk(chosen)} in {plural(chosen.length, 'partition')}{chosen.some(
             (each) => countRecordsAtRisk(each) !== 0,
           )
             ? ', including records that were acknowledged with acks=all'
-            : ''}.{/if}
+            : ''}.
+        {/if}
       </li>
       <li>An in-sync replica that returns later truncates its log to match the new leader’s.</li>
       <li>This can’t be undone.</li>

@@ -44,7 +44,9 @@
     {agreement.sentence}
     {#if verdict && runId}<a href={router.href('drills', ['runs', runId])}>Open that run</a>{/if}
   </p>
-{:else if runId !== undefined && real.refusal}<RefusalBox refusal={real.refusal} />{/if}
+{:else if runId !== undefined && real.refusal}
+  <RefusalBox refusal={real.refusal} />
+{/if}
 
 <style>
   p {

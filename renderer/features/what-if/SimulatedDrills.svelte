@@ -164,12 +164,15 @@
       </Menu>
     {/if}
     {#if shown}
-      {#if whatIfRuns.isSimulating}<Button onclick={() => whatIfRuns.cancel()}>Cancel simulating</Button>
-      {:else if parent}<Button look="quiet" onclick={() => whatIfRuns.goBack()}>Undo the what-if</Button>{/if}
+      {#if whatIfRuns.isSimulating}
+        <Button onclick={() => whatIfRuns.cancel()}>Cancel simulating</Button>
+      {:else if parent}
+        <Button look="quiet" onclick={() => whatIfRuns.goBack()}>Undo the what-if</Button>
+      {/if}
       <Menu items={[{ kind: 'action', label: 'Drill file', hint: 'YAML', run: saveDrillFile }, ...exports]}>
-        {#snippet trigger({ props })}<Button {...props} look="quiet" disabled={whatIfRuns.isSimulating}>
-            Export
-          </Button>{/snippet}
+        {#snippet trigger({ props })}
+          <Button {...props} look="quiet" disabled={whatIfRuns.isSimulating}>Export</Button>
+        {/snippet}
       </Menu>
       {@render buttons?.(shown)}
     {/if}
@@ -195,9 +198,11 @@
       onsuggestion: toggleSuggestion,
       onchange: (change) => void tryWhatIf(change),
     }}
-    changed={shown.fork
-      ? { position: shown.fork.position, restore: () => whatIfRuns.goBack(whatIfRuns.shownPath.length - 1) }
-      : undefined}
+    changed={
+      shown.fork
+        ? { position: shown.fork.position, restore: () => whatIfRuns.goBack(whatIfRuns.shownPath.length - 1) }
+        : undefined
+    }
     onedit={onedit && (() => onedit(shown))}
     onshow={whatIfRuns.show}
     ontarget={openMenu}

@@ -192,23 +192,30 @@
     {#snippet buttons(simulatedRun)}
       <Button
         disabled={!(hasCluster || (isExternal && local)) || isStarting || feed.isRunning}
-        tip={hasCluster || (isExternal && local)
-          ? 'Runs these steps on a temporary cluster, and compares the outcomes'
-          : `Start ${isExternal ? 'a local' : 'this'} cluster first`}
+        tip={
+          hasCluster || (isExternal && local)
+            ? 'Runs these steps on a temporary cluster, and compares the outcomes'
+            : `Start ${isExternal ? 'a local' : 'this'} cluster first`
+        }
         onclick={() => (isExternal && local ? continueLocally(local.id) : void runOnRealBrokers(simulatedRun))}
       >
         {isStarting ? 'Starting…' : 'Run on real brokers'}
       </Button>
     {/snippet}
     {#snippet note(simulatedRun)}
-      {#if origin && whatIfRuns.path[0]}<p>
+      {#if origin && whatIfRuns.path[0]}
+        <p>
           {explainSimulatedCounts(whatIfRuns.path[0].run, origin, whatIfRuns.path)}
-        </p>{/if}
+        </p>
+      {/if}
       <RealityCheck {simulatedRun} runId={findRealRunId(simulatedRun)} />
     {/snippet}
   </SimulatedDrills>
-{:else if whatIfId !== '' && appPreferences.isLoaded}<EmptyState title="This what-if is not saved here" />
-{:else if leading.refusal}<RefusalBox refusal={leading.refusal} />{/if}
+{:else if whatIfId !== '' && appPreferences.isLoaded}
+  <EmptyState title="This what-if is not saved here" />
+{:else if leading.refusal}
+  <RefusalBox refusal={leading.refusal} />
+{/if}
 
 <style>
   p {

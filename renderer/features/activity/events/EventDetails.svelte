@@ -31,9 +31,9 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ul tabindex="0" aria-label="Descriptions">
     {#each burst.events.slice(0, sentencesShownMax) as event (event.id)}<li>{describeJournalEvent(event)}</li>{/each}
-    {#if burst.events.length > sentencesShownMax}<li class="caption">
-        The first {sentencesShownMax} of {formatCount(burst.events.length)}.
-      </li>{/if}
+    {#if burst.events.length > sentencesShownMax}
+      <li class="caption">The first {sentencesShownMax} of {formatCount(burst.events.length)}.</li>
+    {/if}
   </ul>
   <footer>
     {#if cause}

@@ -61,7 +61,8 @@
               <button type="button" onclick={() => onjump(cause.id)}>
                 <span>{describeJournalEvent(cause)}</span>
                 <small>
-                  {formatDuration(Math.max(0, eventTimeMs(event) - eventTimeMs(cause)))} before · recorded by {cause.source}
+                  {formatDuration(Math.max(0, eventTimeMs(event) - eventTimeMs(cause)))} before · recorded by
+                  {cause.source}
                 </small>
               </button>
             </li>
@@ -79,15 +80,16 @@
               <button type="button" onclick={() => onjump(effect.id)}>
                 <span>{describeJournalEvent(effect)}</span>
                 <small>
-                  {formatDuration(Math.max(0, eventTimeMs(effect) - eventTimeMs(event)))} after · recorded by {effect.source}
+                  {formatDuration(Math.max(0, eventTimeMs(effect) - eventTimeMs(event)))} after · recorded by
+                  {effect.source}
                 </small>
               </button>
             </li>
           {/each}
         </ol>
-        {#if effects.length > effectsMax}<p class="caption">
-            The first {effectsMax} of {formatCount(effects.length)}.
-          </p>{/if}
+        {#if effects.length > effectsMax}
+          <p class="caption">The first {effectsMax} of {formatCount(effects.length)}.</p>
+        {/if}
       </section>
     {/if}
     <section>

@@ -177,9 +177,11 @@
             {#if count > 1}<span class="times">×{count}</span>{/if}
             <span class="truncate">{formatAffectedBroker(burst.events)}</span>
             <span class="gap"></span>
-            {#if burst.sinceFaultMs !== null}<span class="since" data-tip="Time since the previous fault (exact)">
+            {#if burst.sinceFaultMs !== null}
+              <span class="since" data-tip="Time since the previous fault (exact)">
                 +{formatDuration(burst.sinceFaultMs)}
-              </span>{/if}
+              </span>
+            {/if}
             <time datetime={new Date(event.wallMs).toISOString()}>{formatTime(event.wallMs)}</time>
           </div>
           <div class={['sentence', { storm: notable.get(burst) }]}>

@@ -110,9 +110,13 @@
   <p class={{ long: headline.length > largeHeadlineLengthMax }}>
     <span aria-hidden="true">
       <b><Sentence text={headline} /></b>
-      {#if note && !step}<span class="note"><Sentence text={note} /></span>{/if}
+      {#if note && !step}
+        <span class="note"><Sentence text={note} /></span>
+      {/if}
     </span>
-    {#if step}<span class="note" aria-live="polite"><strong>{step.lead}</strong> {step.text}</span>{/if}
+    {#if step}
+      <span class="note" aria-live="polite"><strong>{step.lead}</strong> {step.text}</span>
+    {/if}
     <!-- The visible sentence can contain a running duration, which a screen reader would announce at every change. -->
     <span class="visually-hidden" role="status">
       {brokers?.summary ?? consumer?.sentences[0]}
@@ -144,7 +148,9 @@
       </Button>
     {/if}
     <Button onclick={() => router.go('drills', ['runs', result.runId])}>Open run</Button>
-    {#if !step}<IconButton label="Dismiss the result" onclick={news.dismiss}><X size={14} /></IconButton>{/if}
+    {#if !step}
+      <IconButton label="Dismiss the result" onclick={news.dismiss}><X size={14} /></IconButton>
+    {/if}
   {:else if trouble && !step}
     {#if isStartDue}
       <Button look="primary" onclick={() => startService(trouble)}>

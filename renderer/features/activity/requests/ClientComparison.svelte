@@ -220,9 +220,9 @@
               <li class="caption calm">No errors.</li>
             {/each}
           </ol>
-          {#if behavior.steps.length > outageStepsShownMax}<p class="caption">
-              The first {outageStepsShownMax} of {formatCount(behavior.steps.length)} steps.
-            </p>{/if}
+          {#if behavior.steps.length > outageStepsShownMax}
+            <p class="caption">The first {outageStepsShownMax} of {formatCount(behavior.steps.length)} steps.</p>
+          {/if}
         </div>
       {/each}
     </div>

@@ -112,9 +112,11 @@
       ]}
       value={message}
       onchange={(part) => (message = part)}
-      meaning={message === 'request'
-        ? 'The broker has not received it yet.'
-        : 'The broker has handled the request, but the response has not arrived.'}
+      meaning={
+        message === 'request'
+          ? 'The broker has not received it yet.'
+          : 'The broker has handled the request, but the response has not arrived.'
+      }
     />
     <NumberField
       label="At most"

@@ -67,9 +67,9 @@
   role="tree"
   aria-label={label}
   tabindex="0"
-  aria-activedescendant={focused && activeIndex >= visible.first && activeIndex < visible.end
-    ? `${uid}-${activeIndex}`
-    : undefined}
+  aria-activedescendant={
+    focused && activeIndex >= visible.first && activeIndex < visible.end ? `${uid}-${activeIndex}` : undefined
+  }
   bind:this={scroller}
   {@attach observeSize((view) => (viewHeight = view.height))}
   onscroll={(event) => (scrollTop = event.currentTarget.scrollTop)}
@@ -105,9 +105,11 @@
         </span>
         <span class="name">{name}</span>
         <span class="value mono truncate">{value}</span>
-        {#if meaning}<span class={['meaning truncate', { bad: name.endsWith('rrorCode') && value !== '0' }]}>
+        {#if meaning}
+          <span class={['meaning truncate', { bad: name.endsWith('rrorCode') && value !== '0' }]}>
             {meaning}
-          </span>{/if}
+          </span>
+        {/if}
       </div>
     {/each}
   </div>

@@ -82,10 +82,10 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="facts" tabindex="0" role="region" aria-label="Outcome">
     <p class="caption">
-      {request.clientId ?? 'Unnamed client'} to broker {request.brokerId} at {formatTimeOfDayWithMillis(
-        request.wallMs,
-      )},
-      {formatBytes(request.bytesIn)}{request.bytesOut > 0 ? `, response ${formatBytes(request.bytesOut)}` : ''}
+      {request.clientId ?? 'Unnamed client'} to broker {request.brokerId} at
+      {formatTimeOfDayWithMillis(request.wallMs)}, {formatBytes(request.bytesIn)}{request.bytesOut > 0
+        ? `, response ${formatBytes(request.bytesOut)}`
+        : ''}
     </p>
     {#each request.errors as error (error.name)}
       {const advice = $derived(errorAdvice(error, library))}
@@ -137,10 +137,12 @@
     {/if}
     <p class="times">
       <strong>{isFinished ? formatDuration(requestDurationMs(request)) : 'In flight'}</strong>
-      {#each listRequestPhases(request) as { name, ms } (name)}<span>
+      {#each listRequestPhases(request) as { name, ms } (name)}
+        <span>
           {formatDuration(ms)}
           {phaseNames[name]}
-        </span>{/each}
+        </span>
+      {/each}
     </p>
   </div>
   <div class="sides">
@@ -158,9 +160,11 @@
     />
     <Switch label="Bytes" checked={withBytes} onchange={(on) => (withBytes = on)} />
     <Button size="small" tip="Holds the next request like this" onclick={holdNext}>Hold the next</Button>
-    {#if detailsResponse.value}<span class="caption truncate" data-tip="Matches the response to its request">
+    {#if detailsResponse.value}
+      <span class="caption truncate" data-tip="Matches the response to its request">
         correlation id {detailsResponse.value.correlationId}
-      </span>{/if}
+      </span>
+    {/if}
   </div>
   {#if detailsResponse.refusal}
     <div class="refused"><RefusalBox refusal={detailsResponse.refusal} /></div>

@@ -91,26 +91,39 @@
         rows={search.value?.found ?? []}
         keyOf={(row) => `${row.topic}-${row.partition}-${row.producerId}`}
         rowHeight={34}
-        columns={[
-          {
-            id: 'partition',
-            label: 'Partition',
-            width: 160,
-            grow: true,
-            text: (row) => `${row.topic}-${row.partition}`,
-          },
-          { id: 'producer', label: 'Producer id', width: 96, align: 'end', text: (row) => String(row.producerId) },
-          { id: 'first', label: 'Since offset', width: 100, align: 'end', text: (row) => formatCount(row.firstOffset) },
-          { id: 'last', label: 'Last write', width: 170, text: (row) => formatDateTime(row.lastWallMs) },
-          { id: 'abort', label: 'Actions', hidesLabel: true, width: 80, cell: abortCell },
-        ] satisfies Column<HangingTransaction>[]}
+        columns={
+          [
+            {
+              id: 'partition',
+              label: 'Partition',
+              width: 160,
+              grow: true,
+              text: (row) => `${row.topic}-${row.partition}`,
+            },
+            { id: 'producer', label: 'Producer id', width: 96, align: 'end', text: (row) => String(row.producerId) },
+            {
+              id: 'first',
+              label: 'Since offset',
+              width: 100,
+              align: 'end',
+              text: (row) => formatCount(row.firstOffset),
+            },
+            { id: 'last', label: 'Last write', width: 170, text: (row) => formatDateTime(row.lastWallMs) },
+            { id: 'abort', label: 'Actions', hidesLabel: true, width: 80, cell: abortCell },
+          ] satisfies Column<HangingTransaction>[]
+        }
       >
-        {#snippet empty()}<p class="none">
-            {#if search.loading}Checking every leader…
-            {:else if search.refusal === null}{uncheckedByReason.length > 0
+        {#snippet empty()}
+          <p class="none">
+            {#if search.loading}
+              Checking every leader…
+            {:else if search.refusal === null}
+              {uncheckedByReason.length > 0
                 ? 'None in the partitions that could be checked.'
-                : 'None: every transaction that has been idle this long is known to its coordinator.'}{/if}
-          </p>{/snippet}
+                : 'None: every transaction that has been idle this long is known to its coordinator.'}
+            {/if}
+          </p>
+        {/snippet}
       </DataTable>
     </div>
     {#each new Set(search.value?.found.flatMap(({ doubt }) => doubt ?? [])) as doubt (doubt)}

@@ -100,9 +100,11 @@
   {#if isOpenTransactionState(transaction.state)}
     <PanelHead
       title="Held back"
-      meta={partitions.value === null || heldBackSum === null
-        ? undefined
-        : `${plural(heldBackSum, 'record')} for read_committed consumers`}
+      meta={
+        partitions.value === null || heldBackSum === null
+          ? undefined
+          : `${plural(heldBackSum, 'record')} for read_committed consumers`
+      }
     />
     {#if partitions.refusal}<RefusalBox refusal={partitions.refusal} />{/if}
     <div class="table">
@@ -111,33 +113,35 @@
         {rows}
         keyOf={(row) => `${row.topic}-${row.partition}`}
         onopen={(row) => router.go('topics', [row.topic, String(row.partition)], { tab: 'producers' })}
-        columns={[
-          {
-            id: 'partition',
-            label: 'Partition',
-            width: 120,
-            grow: true,
-            keepsEnd: true,
-            text: (row) => `${row.topic}-${row.partition}`,
-          },
-          {
-            id: 'first',
-            label: 'First',
-            width: 78,
-            align: 'end',
-            tip: 'Offset of its first record there',
-            text: (row) => formatCount(row.firstOffset),
-          },
-          {
-            id: 'stable',
-            label: 'Stable',
-            width: 78,
-            align: 'end',
-            tip: 'The last stable offset: read_committed consumers stop here',
-            text: (row) => formatCount(row.lastStableOffset),
-          },
-          { id: 'held', label: 'Blocked', width: 70, align: 'end', text: (row) => formatCount(heldBack(row)) },
-        ] satisfies Column<TransactionPartition>[]}
+        columns={
+          [
+            {
+              id: 'partition',
+              label: 'Partition',
+              width: 120,
+              grow: true,
+              keepsEnd: true,
+              text: (row) => `${row.topic}-${row.partition}`,
+            },
+            {
+              id: 'first',
+              label: 'First',
+              width: 78,
+              align: 'end',
+              tip: 'Offset of its first record there',
+              text: (row) => formatCount(row.firstOffset),
+            },
+            {
+              id: 'stable',
+              label: 'Stable',
+              width: 78,
+              align: 'end',
+              tip: 'The last stable offset: read_committed consumers stop here',
+              text: (row) => formatCount(row.lastStableOffset),
+            },
+            { id: 'held', label: 'Blocked', width: 70, align: 'end', text: (row) => formatCount(heldBack(row)) },
+          ] satisfies Column<TransactionPartition>[]
+        }
       />
     </div>
     {#each new Set(rows.flatMap(({ problem }) => problem ?? [])) as problem (problem)}
@@ -179,8 +183,8 @@
             : 'It has no open transaction.'}
       </li>
       <li>
-        Producers with epoch {transaction.producerEpoch} now get
-        <span class="mono">PRODUCER_FENCED</span> or <span class="mono">INVALID_PRODUCER_EPOCH</span> and must start again.
+        Producers with epoch {transaction.producerEpoch} now get <span class="mono">PRODUCER_FENCED</span> or
+        <span class="mono">INVALID_PRODUCER_EPOCH</span> and must start again.
       </li>
     </ul>
   </DialogForm>

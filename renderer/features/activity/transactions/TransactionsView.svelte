@@ -158,97 +158,103 @@
       selectedKey={selected?.transactionalId ?? null}
       onselect={(row) => router.setQuery({ id: row.transactionalId })}
       tone={(row) => (row.state === 'Ongoing' && (ageOf(row) ?? 0) > row.timeoutMs ? 'degraded' : null)}
-      columns={[
-        {
-          id: 'id',
-          label: 'Transactional id',
-          width: 200,
-          grow: true,
-          text: (row) => row.transactionalId,
-          sortBy: (row) => row.transactionalId,
-        },
-        { id: 'state', label: 'State', width: 110, cell: stateCell, sortBy: (row) => row.state },
-        {
-          id: 'age',
-          label: 'Open for',
-          width: 84,
-          align: 'end',
-          tip: 'Since its first partition; exact, from the coordinator',
-          text: (row) =>
-            isOpenTransactionState(row.state) && ageOf(row) !== null
-              ? formatDuration(ageOf(row) ?? 0)
-              : unknownValueText,
-          sortBy: (row) => (isOpenTransactionState(row.state) ? ageOf(row) : null),
-        },
-        {
-          id: 'timeout',
-          label: 'Timeout',
-          width: 84,
-          align: 'end',
-          tip: 'transaction.timeout.ms of its producer: the coordinator aborts transactions that are open for longer',
-          text: (row) => formatPeriod(row.timeoutMs),
-          sortBy: (row) => row.timeoutMs,
-        },
-        {
-          id: 'partitions',
-          label: 'Writes to',
-          width: 180,
-          grow: true,
-          quiet: true,
-          text: (row) => (row.partitions.length === 0 ? unknownValueText : formatPartitionsByTopic(row.partitions)),
-        },
-        {
-          id: 'producer',
-          label: 'Producer id',
-          width: 90,
-          align: 'end',
-          hideable: true,
-          text: (row) => String(row.producerId),
-          sortBy: (row) => row.producerId,
-        },
-        {
-          id: 'epoch',
-          label: 'Epoch',
-          width: 64,
-          align: 'end',
-          tip: 'Increases with every transaction (version 2) or every new process (version 1); older epochs are fenced',
-          text: (row) => String(row.producerEpoch),
-          sortBy: (row) => row.producerEpoch,
-        },
-        {
-          id: 'coordinator',
-          label: 'Coordinator',
-          width: 92,
-          quiet: true,
-          hideable: true,
-          text: (row) => `broker ${row.coordinator}`,
-          sortBy: (row) => row.coordinator,
-        },
-      ] satisfies Column<TransactionView>[]}
+      columns={
+        [
+          {
+            id: 'id',
+            label: 'Transactional id',
+            width: 200,
+            grow: true,
+            text: (row) => row.transactionalId,
+            sortBy: (row) => row.transactionalId,
+          },
+          { id: 'state', label: 'State', width: 110, cell: stateCell, sortBy: (row) => row.state },
+          {
+            id: 'age',
+            label: 'Open for',
+            width: 84,
+            align: 'end',
+            tip: 'Since its first partition; exact, from the coordinator',
+            text: (row) =>
+              isOpenTransactionState(row.state) && ageOf(row) !== null
+                ? formatDuration(ageOf(row) ?? 0)
+                : unknownValueText,
+            sortBy: (row) => (isOpenTransactionState(row.state) ? ageOf(row) : null),
+          },
+          {
+            id: 'timeout',
+            label: 'Timeout',
+            width: 84,
+            align: 'end',
+            tip: 'transaction.timeout.ms of its producer: the coordinator aborts transactions that are open for longer',
+            text: (row) => formatPeriod(row.timeoutMs),
+            sortBy: (row) => row.timeoutMs,
+          },
+          {
+            id: 'partitions',
+            label: 'Writes to',
+            width: 180,
+            grow: true,
+            quiet: true,
+            text: (row) => (row.partitions.length === 0 ? unknownValueText : formatPartitionsByTopic(row.partitions)),
+          },
+          {
+            id: 'producer',
+            label: 'Producer id',
+            width: 90,
+            align: 'end',
+            hideable: true,
+            text: (row) => String(row.producerId),
+            sortBy: (row) => row.producerId,
+          },
+          {
+            id: 'epoch',
+            label: 'Epoch',
+            width: 64,
+            align: 'end',
+            tip: 'Increases with every transaction (version 2) or every new process (version 1); older epochs are fenced',
+            text: (row) => String(row.producerEpoch),
+            sortBy: (row) => row.producerEpoch,
+          },
+          {
+            id: 'coordinator',
+            label: 'Coordinator',
+            width: 92,
+            quiet: true,
+            hideable: true,
+            text: (row) => `broker ${row.coordinator}`,
+            sortBy: (row) => row.coordinator,
+          },
+        ] satisfies Column<TransactionView>[]
+      }
     >
       {#snippet empty()}
         {#if allTransactions.length > 0}
           <EmptyState
             title={stateFilter === 'open' && text === '' ? 'No open transactions' : 'No transactional id matches'}
           >
-            {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>
-                Show all
-              </Button>{/snippet}
+            {#snippet actions()}
+              <Button onclick={() => router.setQuery({ q: null, show: null })}>Show all</Button>
+            {/snippet}
           </EmptyState>
         {:else if isUnsupported}
           <EmptyState title="This cluster does not support listing transactions">
             Kafka reports them since version 3.0. Transactions may be open here.
           </EmptyState>
         {:else if list.value}
-          {#if model.current.facts.external}<EmptyState title="No visible transactions">
+          {#if model.current.facts.external}
+            <EmptyState title="No visible transactions">
               The coordinators report no transactions that this user may describe.
-            </EmptyState>{:else}<EmptyState title="No transactions yet">
+            </EmptyState>
+          {:else}
+            <EmptyState title="No transactions yet">
               They appear with the first producer that has a <span class="mono">transactional.id</span>. The drills
               “Exactly once” and “A zombie process resumes” show some.
-              {#snippet actions()}<Button look="primary" onclick={() => router.go('drills')}>
-                  Go to drills
-                </Button>{/snippet}
-            </EmptyState>{/if}
+              {#snippet actions()}
+                <Button look="primary" onclick={() => router.go('drills')}>Go to drills</Button>
+              {/snippet}
+            </EmptyState>
+          {/if}
         {/if}
       {/snippet}
     </DataTable>

@@ -18,7 +18,11 @@
 <section aria-label="Prediction and observation">
   <table class="plain-table">
     <thead>
-      <tr><td></td><th scope="col">Predicted</th><th scope="col">Observed on the clone</th></tr>
+      <tr>
+        <td></td>
+        <th scope="col">Predicted</th>
+        <th scope="col">Observed on the clone</th>
+      </tr>
     </thead>
     <tbody>
       {#each buildOutageComparisonRows(result) as row (row.label)}
@@ -35,7 +39,9 @@
     </tbody>
   </table>
   <p class="soft">{describeRehearsalCoverage(result)} {describeRehearsalCaveats(result)}</p>
-  {#each result.appliedFixes as fix (fix)}<p><strong>Applied to the clone:</strong> {fix}</p>{/each}
+  {#each result.appliedFixes as fix (fix)}
+    <p><strong>Applied to the clone:</strong> {fix}</p>
+  {/each}
   {#if notes.length > 0}
     <details open={result.differences.length > 0 || result.isIncomplete === true}>
       <summary>Differences from the source ({notes.length})</summary>

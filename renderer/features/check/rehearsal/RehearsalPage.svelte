@@ -84,7 +84,9 @@
       <span>{runStateLabels[liveProgress.drill.state]}</span><span>
         {(liveProgress.drill.elapsedMs / 1000).toFixed(1)} s
       </span>
-    {:else if run}<span>Rehearsed on a clone</span>{/if}
+    {:else if run}
+      <span>Rehearsed on a clone</span>
+    {/if}
   {/snippet}
   {#snippet actions()}
     {#if liveProgress}
@@ -114,9 +116,11 @@
         <Button
           look="primary"
           disabled={fixes.length === 0}
-          tip={fixes.length === 0
-            ? 'No suggested fix for this outage can be applied automatically.'
-            : `Changes only the clone. ${fixes.join(' ')}`}
+          tip={
+            fixes.length === 0
+              ? 'No suggested fix for this outage can be applied automatically.'
+              : `Changes only the clone. ${fixes.join(' ')}`
+          }
           onclick={() => start(true)}
         >
           Rehearse with the fix
@@ -129,9 +133,9 @@
 <PageBody>
   {#if rehearsalRequest.refusal}<RefusalBox refusal={rehearsalRequest.refusal} onretry={load} />{/if}
   {#if action.refusal}<RefusalBox refusal={action.refusal} />{/if}
-  {#if liveProgress === null && view?.problem && view.problem.code !== 'CANCELLED'}<RefusalBox
-      refusal={view.problem}
-    />{/if}
+  {#if liveProgress === null && view?.problem && view.problem.code !== 'CANCELLED'}
+    <RefusalBox refusal={view.problem} />
+  {/if}
   {#if liveProgress?.drill?.ownCluster}
     <div class="live">
       <div class="steps"><StepList steps={liveProgress.drill.steps} /></div>

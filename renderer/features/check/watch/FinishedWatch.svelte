@@ -45,7 +45,9 @@
   title={run === null ? '' : formatDateTimeWithoutMillis(run.startedWallMs)}
   crumbs={[{ label: 'Watch', href: router.href('watch') }]}
 >
-  {#snippet facts()}{#if run}<span>{formatDuration(run.elapsedMs)}</span>{/if}{/snippet}
+  {#snippet facts()}
+    {#if run}<span>{formatDuration(run.elapsedMs)}</span>{/if}
+  {/snippet}
   {#snippet actions()}
     {#if run}
       <Button tip="The whole run, for “highwater drill replay”" onclick={() => void saving.load(save('journal'))}>

@@ -66,11 +66,9 @@
         {/each}
       </p>
     </section>
-    {#if watch.topics.length > 0}<DrillStage
-        run={stageRun}
-        cluster={model.current}
-        ageMs={cluster.extrapolatedMs}
-      />{/if}
+    {#if watch.topics.length > 0}
+      <DrillStage run={stageRun} cluster={model.current} ageMs={cluster.extrapolatedMs} />
+    {/if}
     <WatchFindings findings={watch} />
   </div>
 </PageBody>

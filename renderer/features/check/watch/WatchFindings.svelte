@@ -13,13 +13,23 @@
   <p class="none">No episode has been observed.</p>
 {:else}
   <table class="plain-table" aria-label="Findings">
-    <thead><tr><th class="time">Time</th><th>Event</th><th>Predicted</th><th>Observed</th></tr></thead>
+    <thead>
+      <tr>
+        <th class="time">Time</th>
+        <th>Event</th>
+        <th>Predicted</th>
+        <th>Observed</th>
+      </tr>
+    </thead>
     <tbody>
       {#each entries as { atMs, period, text, tone, predicted, observed }}
         <tr>
           <td class="time">
-            {#if onseek}<button data-tip="Show in the replay" onclick={() => onseek(atMs)}>{period}</button>
-            {:else}{period}{/if}
+            {#if onseek}
+              <button data-tip="Show in the replay" onclick={() => onseek(atMs)}>{period}</button>
+            {:else}
+              {period}
+            {/if}
           </td>
           {#if observed.length === 0}
             <td colspan="3" class={tone}>{text}</td>

@@ -147,54 +147,66 @@
         {verdict.denied.length === 0 ? '' : `Denied: ${formatList(verdict.denied)}.`}
         {effective.length < queriedAccess.length ? 'Address ranges have no effect before Kafka 4.4.' : ''}
       </span>
-    {:else if name !== ''}<span class="words">
+    {:else if name !== ''}
+      <span class="words">
         {plural(queriedAccess.length, 'entry', 'entries')} found, including wildcards and prefixes.
-      </span>{/if}
+      </span>
+    {/if}
   </Toolbar>
   <DataTable
     label="Access control lists"
     {rows}
     bind:sort
     {keyOf}
-    columns={[
-      {
-        id: 'principal',
-        label: 'Principal',
-        width: 160,
-        grow: true,
-        text: (acl) => acl.principal,
-        sortBy: (acl) => acl.principal,
-      },
-      { id: 'host', label: 'Host', width: 110, text: (acl) => (acl.host === '*' ? 'anywhere' : acl.host) },
-      { id: 'permission', label: 'Permission', width: 90, cell: permissionCell, sortBy: (acl) => acl.permission },
-      { id: 'operation', label: 'Operation', width: 130, text: (acl) => acl.operation, sortBy: (acl) => acl.operation },
-      {
-        id: 'type',
-        label: 'Resource type',
-        width: 120,
-        text: (acl) => acl.resourceType,
-        sortBy: (acl) => acl.resourceType,
-      },
-      {
-        id: 'name',
-        label: 'Name',
-        width: 180,
-        grow: true,
-        text: (acl) => acl.resourceName,
-        sortBy: (acl) => acl.resourceName,
-      },
-      { id: 'pattern', label: 'Matches', width: 110, text: describePattern, sortBy: describePattern },
-      { id: 'delete', label: 'Actions', hidesLabel: true, width: 48, cell: deleteCell },
-    ] satisfies Column<AclView>[]}
+    columns={
+      [
+        {
+          id: 'principal',
+          label: 'Principal',
+          width: 160,
+          grow: true,
+          text: (acl) => acl.principal,
+          sortBy: (acl) => acl.principal,
+        },
+        { id: 'host', label: 'Host', width: 110, text: (acl) => (acl.host === '*' ? 'anywhere' : acl.host) },
+        { id: 'permission', label: 'Permission', width: 90, cell: permissionCell, sortBy: (acl) => acl.permission },
+        {
+          id: 'operation',
+          label: 'Operation',
+          width: 130,
+          text: (acl) => acl.operation,
+          sortBy: (acl) => acl.operation,
+        },
+        {
+          id: 'type',
+          label: 'Resource type',
+          width: 120,
+          text: (acl) => acl.resourceType,
+          sortBy: (acl) => acl.resourceType,
+        },
+        {
+          id: 'name',
+          label: 'Name',
+          width: 180,
+          grow: true,
+          text: (acl) => acl.resourceName,
+          sortBy: (acl) => acl.resourceName,
+        },
+        { id: 'pattern', label: 'Matches', width: 110, text: describePattern, sortBy: describePattern },
+        { id: 'delete', label: 'Actions', hidesLabel: true, width: 48, cell: deleteCell },
+      ] satisfies Column<AclView>[]
+    }
   >
     {#snippet empty()}
       {#if (list.value?.acls.length ?? 0) > 0}
         <EmptyState
           title={text === '' ? `No entry applies to ${kind} ${name}` : `No entry matches “${router.query('q')}”`}
         >
-          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, name: null, may: null, on: null })}>
+          {#snippet actions()}
+            <Button onclick={() => router.setQuery({ q: null, name: null, may: null, on: null })}>
               Show all entries
-            </Button>{/snippet}
+            </Button>
+          {/snippet}
         </EmptyState>
       {:else if list.value}
         <EmptyState title="No entries yet">

@@ -58,8 +58,10 @@
         <input {...props} type="password" autocomplete="new-password" bind:value={password} />
       {/snippet}
     </Field>
-    {#if facts.projectUsers?.includes(name)}<p>
+    {#if facts.projectUsers?.includes(name)}
+      <p>
         The project file lists {name}, so the next start with that file sets its password again. Change it there too.
-      </p>{/if}
+      </p>
+    {/if}
   </DialogForm>
 </Dialog>

@@ -133,13 +133,9 @@
       {/if}
       {#if entityKind === 'address'}
         <Field label="Address" hint="empty: the default for all others" wide>
-          {#snippet control(props)}<input
-              {...props}
-              type="text"
-              spellcheck="false"
-              placeholder="127.0.0.1"
-              bind:value={ip}
-            />{/snippet}
+          {#snippet control(props)}
+            <input {...props} type="text" spellcheck="false" placeholder="127.0.0.1" bind:value={ip} />
+          {/snippet}
         </Field>
       {/if}
     {/if}
@@ -160,9 +156,8 @@
           {#each existing as { key, before, after } (key)}
             {const old = $derived(formatQuotaValue(key, before))}
             <li>
-              {quotaLabels[key].label}: {after === before
-                ? `${old} stays`
-                : `${formatQuotaValue(key, after)} replaces ${old}`}
+              {quotaLabels[key].label}:
+              {after === before ? `${old} stays` : `${formatQuotaValue(key, after)} replaces ${old}`}
             </li>
           {/each}
         </ul>

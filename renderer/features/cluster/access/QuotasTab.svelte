@@ -45,26 +45,28 @@
   bind:sort
   keyOf={(row) => quotaEntityText(row.entity)}
   onopen={edit}
-  columns={[
-    {
-      id: 'who',
-      label: 'Entity',
-      width: 240,
-      grow: true,
-      text: (row) => quotaEntityText(row.entity),
-      sortBy: (row) => quotaEntityText(row.entity),
-    },
-    ...quotaKeys.map((key): Column<QuotaView> => ({
-      id: key,
-      label: quotaLabels[key].label,
-      width: 116,
-      align: 'end',
-      tip: quotaLabels[key].tip,
-      text: (row) => formatQuotaValue(key, row.values[key]),
-      sortBy: (row) => row.values[key] ?? null,
-    })),
-    { id: 'edit', label: 'Actions', hidesLabel: true, width: 48, cell: editCell },
-  ] satisfies Column<QuotaView>[]}
+  columns={
+    [
+      {
+        id: 'who',
+        label: 'Entity',
+        width: 240,
+        grow: true,
+        text: (row) => quotaEntityText(row.entity),
+        sortBy: (row) => quotaEntityText(row.entity),
+      },
+      ...quotaKeys.map((key): Column<QuotaView> => ({
+        id: key,
+        label: quotaLabels[key].label,
+        width: 116,
+        align: 'end',
+        tip: quotaLabels[key].tip,
+        text: (row) => formatQuotaValue(key, row.values[key]),
+        sortBy: (row) => row.values[key] ?? null,
+      })),
+      { id: 'edit', label: 'Actions', hidesLabel: true, width: 48, cell: editCell },
+    ] satisfies Column<QuotaView>[]
+  }
 >
   {#snippet empty()}
     {#if quotas.value}

@@ -51,9 +51,13 @@
 
 <Toolbar label="Users">
   <span class="words">
-    {#if model.current.facts.external}For clients that log in with SCRAM.
-    {:else if canLogIn}They log in at <span class="mono">{secured?.bootstrap}</span>.
-    {:else}No listener requires a login. Start the cluster with <span class="mono">--sasl</span> to add one.{/if}
+    {#if model.current.facts.external}
+      For clients that log in with SCRAM.
+    {:else if canLogIn}
+      They log in at <span class="mono">{secured?.bootstrap}</span>.
+    {:else}
+      No listener requires a login. Start the cluster with <span class="mono">--sasl</span> to add one.
+    {/if}
   </span>
   <span class="space"></span>
   <Button size="small" onclick={() => setPassword(null)}>Add a user…</Button>
@@ -64,25 +68,27 @@
   rows={users.value ?? []}
   bind:sort
   keyOf={(row) => row.user}
-  columns={[
-    { id: 'user', label: 'User', width: 220, grow: true, text: (row) => row.user, sortBy: (row) => row.user },
-    {
-      id: 'mechanisms',
-      label: 'Mechanisms',
-      width: 260,
-      grow: true,
-      text: (row) => row.credentials.map(({ mechanism }) => mechanism).join(', '),
-    },
-    {
-      id: 'iterations',
-      label: 'Iterations',
-      width: 110,
-      align: 'end',
-      tip: 'Hash iterations',
-      text: (row) => [...new Set(row.credentials.map(({ iterations }) => formatCount(iterations)))].join(', '),
-    },
-    { id: 'verbs', label: 'Actions', hidesLabel: true, width: 84, cell: actionsCell },
-  ] satisfies Column<ScramUserView>[]}
+  columns={
+    [
+      { id: 'user', label: 'User', width: 220, grow: true, text: (row) => row.user, sortBy: (row) => row.user },
+      {
+        id: 'mechanisms',
+        label: 'Mechanisms',
+        width: 260,
+        grow: true,
+        text: (row) => row.credentials.map(({ mechanism }) => mechanism).join(', '),
+      },
+      {
+        id: 'iterations',
+        label: 'Iterations',
+        width: 110,
+        align: 'end',
+        tip: 'Hash iterations',
+        text: (row) => [...new Set(row.credentials.map(({ iterations }) => formatCount(iterations)))].join(', '),
+      },
+      { id: 'verbs', label: 'Actions', hidesLabel: true, width: 84, cell: actionsCell },
+    ] satisfies Column<ScramUserView>[]
+  }
 >
   {#snippet empty()}
     {#if users.value}

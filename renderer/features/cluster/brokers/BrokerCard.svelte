@@ -89,10 +89,10 @@
     <div
       class="line caption"
       data-tip="{broker.host}:{broker.port}, controller port {broker.controllerPort ??
-        'none'}, metrics {broker.metricsPort === null
+      'none'}, metrics {broker.metricsPort === null
         ? 'not served'
         : `http://127.0.0.1:${broker.metricsPort}/metrics`}&#10;{broker.logDir}&#10;Broker epoch {broker.brokerEpoch ??
-        '—'}&#10;{broker.pid === null
+      '—'}&#10;{broker.pid === null
         ? 'No process'
         : `pid ${broker.pid}, resident memory ${formatBytes(broker.residentBytes)}`}"
     >
@@ -134,9 +134,9 @@
     </dl>
     <div
       class="caption line"
-      data-tip={broker.startedWallMs === null
-        ? undefined
-        : `Up for ${formatDuration(Date.now() - broker.startedWallMs)}`}
+      data-tip={
+        broker.startedWallMs === null ? undefined : `Up for ${formatDuration(Date.now() - broker.startedWallMs)}`
+      }
     >
       {@render replicas()}
       {#if longPauseMs !== null}

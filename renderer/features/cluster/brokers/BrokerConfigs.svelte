@@ -114,20 +114,18 @@
 {/snippet}
 {#snippet sourceCell(config: ConfigView)}
   {const { meaning } = $derived(configSourceLabels[config.source])}
-  {#if config.source === 'default'}<span class="default" data-tip={meaning}>{sourceLabel(config.source)}</span>
-  {:else}<Badge tone={config.source === 'static' ? 'plain' : 'accent'} tip={meaning}>
+  {#if config.source === 'default'}
+    <span class="default" data-tip={meaning}>{sourceLabel(config.source)}</span>
+  {:else}
+    <Badge tone={config.source === 'static' ? 'plain' : 'accent'} tip={meaning}>
       {sourceLabel(config.source)}
-    </Badge>{/if}
+    </Badge>
+  {/if}
 {/snippet}
 {#snippet editCell(config: ConfigView)}
-  {#if !config.readOnly}<Button
-      size="small"
-      look="quiet"
-      aria-label="Change {config.name}"
-      onclick={() => edit(config)}
-    >
-      Change
-    </Button>{/if}
+  {#if !config.readOnly}
+    <Button size="small" look="quiet" aria-label="Change {config.name}" onclick={() => edit(config)}>Change</Button>
+  {/if}
 {/snippet}
 
 <Toolbar label="Filter configs">
@@ -155,26 +153,30 @@
   bind:sort
   keyOf={(config) => config.name}
   onopen={edit}
-  columns={[
-    {
-      id: 'name',
-      label: 'Name',
-      width: 340,
-      cell: nameCell,
-      sortBy: (config) => config.name,
-    },
-    { id: 'value', label: 'Value', width: 240, grow: true, cell: valueCell },
-    { id: 'source', label: 'Source', width: 110, cell: sourceCell, sortBy: (config) => config.source },
-    { id: 'kind', label: 'Type', width: 80, quiet: true, text: (config) => config.kind },
-    { id: 'edit', label: '', width: 84, align: 'end', cell: editCell },
-  ] satisfies Column<ConfigView>[]}
+  columns={
+    [
+      {
+        id: 'name',
+        label: 'Name',
+        width: 340,
+        cell: nameCell,
+        sortBy: (config) => config.name,
+      },
+      { id: 'value', label: 'Value', width: 240, grow: true, cell: valueCell },
+      { id: 'source', label: 'Source', width: 110, cell: sourceCell, sortBy: (config) => config.source },
+      { id: 'kind', label: 'Type', width: 80, quiet: true, text: (config) => config.kind },
+      { id: 'edit', label: '', width: 84, align: 'end', cell: editCell },
+    ] satisfies Column<ConfigView>[]
+  }
 >
   {#snippet empty()}
-    {#if configsRequest.value}<EmptyState title="No config matches">
-        {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, show: null })}>
-            Clear filters
-          </Button>{/snippet}
-      </EmptyState>{/if}
+    {#if configsRequest.value}
+      <EmptyState title="No config matches">
+        {#snippet actions()}
+          <Button onclick={() => router.setQuery({ q: null, show: null })}>Clear filters</Button>
+        {/snippet}
+      </EmptyState>
+    {/if}
   {/snippet}
 </DataTable>
 

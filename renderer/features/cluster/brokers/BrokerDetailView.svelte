@@ -79,34 +79,41 @@
     <span>{plural(counts.leaders.shown, 'leader')}, {describeSplitCount(counts.replicas, 'replica')}{scope}</span>
     {#if isResponsive && !isExternal}<span>{formatBytes(broker.residentBytes)} resident</span>{/if}
   {/snippet}
-  {#if broker.problem}<p class="problem" role="status">
-      <StateGlyph shape="triangle" tone="lost" /><span>{broker.problem}</span>
-    </p>{/if}
+  {#if broker.problem}
+    <p class="problem" role="status"><StateGlyph shape="triangle" tone="lost" /><span>{broker.problem}</span></p>
+  {/if}
   <TabPanel id={uid} current={tab}>
     {#if isExternal && tab === 'log'}
       <NeedsLocal title="Its log file is on another machine">Kafka does not report it to clients.</NeedsLocal>
-    {:else if tab === 'log'}<BrokerLogFile {brokerId} />
-    {:else if tab === 'metrics'}<BrokerMetrics {brokerId} elsewhere={isExternal} />
+    {:else if tab === 'log'}
+      <BrokerLogFile {brokerId} />
+    {:else if tab === 'metrics'}
+      <BrokerMetrics {brokerId} elsewhere={isExternal} />
     {:else if !isResponsive}
       <EmptyState title="Broker {broker.id} is not responding">
-        Its {tab === 'configs' ? 'configs' : tab === 'loggers' ? 'log levels' : 'log directories'} are available only while
-        it is running.
+        Its {tab === 'configs' ? 'configs' : tab === 'loggers' ? 'log levels' : 'log directories'} are available only
+        while it is running.
         {#snippet actions()}
-          {#if isExternal}<Button onclick={() => router.go('brokers')}>All brokers</Button>
-          {:else if broker.process === 'paused'}<Button
-              look="primary"
-              onclick={() => void clusterActions.broker('resume', broker.id)}
-            >
+          {#if isExternal}
+            <Button onclick={() => router.go('brokers')}>All brokers</Button>
+          {:else if broker.process === 'paused'}
+            <Button look="primary" onclick={() => void clusterActions.broker('resume', broker.id)}>
               Resume broker {broker.id}
             </Button>
-          {:else}<Button look="primary" onclick={() => void clusterActions.broker('start', broker.id)}>
+          {:else}
+            <Button look="primary" onclick={() => void clusterActions.broker('start', broker.id)}>
               Start broker {broker.id}
-            </Button>{/if}
+            </Button>
+          {/if}
         {/snippet}
       </EmptyState>
-    {:else if tab === 'configs'}<BrokerConfigs {brokerId} />
-    {:else if tab === 'loggers'}<BrokerLoggers {brokerId} />
-    {:else}<BrokerLogDirs {brokerId} />{/if}
+    {:else if tab === 'configs'}
+      <BrokerConfigs {brokerId} />
+    {:else if tab === 'loggers'}
+      <BrokerLoggers {brokerId} />
+    {:else}
+      <BrokerLogDirs {brokerId} />
+    {/if}
   </TabPanel>
 </PageBody>
 

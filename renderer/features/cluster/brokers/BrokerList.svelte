@@ -146,12 +146,9 @@
 </script>
 
 {#snippet nameCell(broker: BrokerView)}
-  <a href={router.href('brokers', [broker.id])}>Broker {broker.id}</a>{#if broker.isController}<span
-      class="controller"
-      data-tip="Leads the metadata quorum"
-    >
-      controller
-    </span>{/if}
+  <a href={router.href('brokers', [broker.id])}>Broker {broker.id}</a>{#if broker.isController}
+    <span class="controller" data-tip="Leads the metadata quorum">controller</span>
+  {/if}
 {/snippet}
 {#snippet stateCell(broker: BrokerView)}
   {const statusStyle = $derived(brokerStatusStyles[brokerStatus(broker)])}
@@ -172,16 +169,18 @@
     <Button
       size="small"
       disabled={electionCandidates.size === 0}
-      tip={electionCandidates.size === 0
-        ? 'Every in-sync preferred replica is already the leader'
-        : 'Moves leadership to the preferred replicas, so that every broker leads its share'}
+      tip={
+        electionCandidates.size === 0
+          ? 'Every in-sync preferred replica is already the leader'
+          : 'Moves leadership to the preferred replicas, so that every broker leads its share'
+      }
       onclick={() => void clusterActions.electAllPreferred(electionCandidates)}
     >
       Elect preferred leaders
     </Button>
-    {#if !external}<Button size="small" onclick={() => (screen.addBrokerOpen = true)}>
-        <Plus size={14} /> Add broker
-      </Button>{/if}
+    {#if !external}
+      <Button size="small" onclick={() => (screen.addBrokerOpen = true)}><Plus size={14} /> Add broker</Button>
+    {/if}
   {/snippet}
 </ScreenHead>
 <PageBody>

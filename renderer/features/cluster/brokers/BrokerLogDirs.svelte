@@ -27,7 +27,9 @@
   <div class="head">
     <span class="mono path truncate">{directory.path}</span>
     <CopyButton text={directory.path} label="Copy the path" />
-    {#if directory.error}<strong class="mono">{directory.error}</strong>{:else}
+    {#if directory.error}
+      <strong class="mono">{directory.error}</strong>
+    {:else}
       <span>{formatBytes(directory.usedBytes)} in {plural(directory.replicaCount, 'replica')}</span>
     {/if}
     {#if full !== null && directory.usableBytes !== null}
@@ -45,40 +47,45 @@
     rows={directory.replicas}
     bind:sort
     keyOf={(row) => `${row.topic}-${row.partition}`}
-    columns={[
-      {
-        id: 'replica',
-        label: 'Replica',
-        width: 260,
-        grow: true,
-        text: (row) => `${row.topic}-${row.partition}`,
-        sortBy: (row) => `${row.topic}-${row.partition}`,
-      },
-      {
-        id: 'size',
-        label: 'Size',
-        width: 120,
-        align: 'end',
-        text: (row) => formatBytes(row.sizeBytes),
-        sortBy: (row) => row.sizeBytes,
-      },
-      {
-        id: 'lag',
-        label: 'Lag',
-        width: 120,
-        align: 'end',
-        tip: 'Records that the replica lacks, from DescribeLogDirs',
-        text: (row) => formatCount(row.offsetLag),
-        sortBy: (row) => row.offsetLag,
-      },
-    ] satisfies Column<Row>[]}
+    columns={
+      [
+        {
+          id: 'replica',
+          label: 'Replica',
+          width: 260,
+          grow: true,
+          text: (row) => `${row.topic}-${row.partition}`,
+          sortBy: (row) => `${row.topic}-${row.partition}`,
+        },
+        {
+          id: 'size',
+          label: 'Size',
+          width: 120,
+          align: 'end',
+          text: (row) => formatBytes(row.sizeBytes),
+          sortBy: (row) => row.sizeBytes,
+        },
+        {
+          id: 'lag',
+          label: 'Lag',
+          width: 120,
+          align: 'end',
+          tip: 'Records that the replica lacks, from DescribeLogDirs',
+          text: (row) => formatCount(row.offsetLag),
+          sortBy: (row) => row.offsetLag,
+        },
+      ] satisfies Column<Row>[]
+    }
   >
     {#snippet empty()}
-      {#if directory.error}<EmptyState title="The broker has taken this directory offline">
+      {#if directory.error}
+        <EmptyState title="The broker has taken this directory offline">
           Its replicas are offline, and their contents are not reported. Free space on the disk or repair it, then
           restart the broker.
         </EmptyState>
-      {:else}<EmptyState title="No replicas yet">A broker gets replicas when topics are created.</EmptyState>{/if}
+      {:else}
+        <EmptyState title="No replicas yet">A broker gets replicas when topics are created.</EmptyState>
+      {/if}
     {/snippet}
   </DataTable>
 {/each}

@@ -47,7 +47,8 @@
   </select>
 {/snippet}
 {#snippet resetCell(logger: LoggerView)}
-  {#if !isRoot(logger)}<Button
+  {#if !isRoot(logger)}
+    <Button
       size="small"
       look="quiet"
       aria-label="Reset {logger.name}"
@@ -55,7 +56,8 @@
       onclick={() => void setLevel(logger, null)}
     >
       Reset
-    </Button>{/if}
+    </Button>
+  {/if}
 {/snippet}
 
 <Toolbar label="Loggers">
@@ -68,24 +70,28 @@
   {rows}
   bind:sort
   keyOf={(logger) => logger.name}
-  columns={[
-    {
-      id: 'name',
-      label: 'Logger',
-      width: 380,
-      grow: true,
-      mono: true,
-      text: ({ name }) => name,
-      sortBy: ({ name }) => name,
-    },
-    { id: 'level', label: 'Level', width: 110, cell: levelCell, sortBy: ({ level }) => level },
-    { id: 'reset', label: 'Actions', hidesLabel: true, width: 80, cell: resetCell },
-  ] satisfies Column<LoggerView>[]}
+  columns={
+    [
+      {
+        id: 'name',
+        label: 'Logger',
+        width: 380,
+        grow: true,
+        mono: true,
+        text: ({ name }) => name,
+        sortBy: ({ name }) => name,
+      },
+      { id: 'level', label: 'Level', width: 110, cell: levelCell, sortBy: ({ level }) => level },
+      { id: 'reset', label: 'Actions', hidesLabel: true, width: 80, cell: resetCell },
+    ] satisfies Column<LoggerView>[]
+  }
 >
   {#snippet empty()}
-    {#if loggersRequest.value}<EmptyState title="No logger matches">
+    {#if loggersRequest.value}
+      <EmptyState title="No logger matches">
         {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>Clear filter</Button>{/snippet}
-      </EmptyState>{/if}
+      </EmptyState>
+    {/if}
   {/snippet}
 </DataTable>
 

@@ -56,7 +56,8 @@
       ]}
     />
   </section>
-  {#if elsewhere}<p>
+  {#if elsewhere}
+    <p>
       Computed from the log ends of the partitions that it leads. Kafka does not report bytes, CPU and memory to
       clients. See the broker’s own metrics.
     </p>

@@ -110,7 +110,9 @@
           <select {...props} bind:value={listener}>
             {#each listeners as each (each)}<option value={each}>{each}</option>{/each}
           </select>
-        {:else}<input {...props} type="text" spellcheck="false" bind:value={listener} />{/if}
+        {:else}
+          <input {...props} type="text" spellcheck="false" bind:value={listener} />
+        {/if}
       {/snippet}
     </Field>
     <Field label="Scope">

@@ -46,8 +46,8 @@
       <li>
         {describeSplitCount(model.replicaCountsOf(brokerId ?? -1).replicas, 'replica')} ({totalBytesText(
           brokerReplicas,
-        )}) {broker?.replicaCount === 1 ? 'moves' : 'move'} to the other brokers first. Clients can pause briefly when a leader
-        moves.
+        )}) {broker?.replicaCount === 1 ? 'moves' : 'move'} to the other brokers first. Clients can pause briefly when a
+        leader moves.
       </li>
       <li>Then the broker is stopped and its files are deleted.</li>
     </ul>

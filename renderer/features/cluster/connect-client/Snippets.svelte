@@ -90,9 +90,11 @@
   <Field label="Topic" inline>
     {#snippet control(props)}
       <select {...props} value={topic} onchange={(event) => onchoose({ topic: event.currentTarget.value })}>
-        {#each topics as each (each)}<option value={each}>{each}</option>{:else}<option value="orders">
-            orders
-          </option>{/each}
+        {#each topics as each (each)}
+          <option value={each}>{each}</option>
+        {:else}
+          <option value="orders">orders</option>
+        {/each}
       </select>
     {/snippet}
   </Field>

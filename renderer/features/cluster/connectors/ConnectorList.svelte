@@ -58,7 +58,9 @@
     <a href={router.href('groups', [group.groupId])} aria-label="Lag of {row.name}: {formatCount(group.lag)}">
       {formatCount(group.lag)}
     </a>
-  {:else if row.type === 'sink'}{formatCount(null)}{/if}
+  {:else if row.type === 'sink'}
+    {formatCount(null)}
+  {/if}
 {/snippet}
 {#snippet deadLettersCell(row: ConnectorView)}
   {const letters = $derived(summarizeDeadLetterTopic(model, row))}
@@ -71,7 +73,9 @@
     >
       {#if letters.isGrowing}<StateGlyph shape="triangle" tone="degraded" />{/if}{formatEstimate(letters.records)}
     </a>
-  {:else if row.deadLetterTopic !== null}{formatCount(null)}{/if}
+  {:else if row.deadLetterTopic !== null}
+    {formatCount(null)}
+  {/if}
 {/snippet}
 {#snippet createButton(look: 'plain' | 'primary', size: 'normal' | 'small')}
   <Button
@@ -165,9 +169,9 @@
         </EmptyState>
       {:else}
         <EmptyState title="No connector matches “{router.query('q')}”" low>
-          {#snippet actions()}<Button onclick={() => router.setQuery({ q: null })}>
-              Show all connectors
-            </Button>{/snippet}
+          {#snippet actions()}
+            <Button onclick={() => router.setQuery({ q: null })}>Show all connectors</Button>
+          {/snippet}
         </EmptyState>
       {/if}
     {/snippet}

@@ -58,8 +58,11 @@
   <dt>Topics</dt>
   <dd class="topics">
     {#each topics as topic (topic)}
-      {#if model?.partitions.has(topic)}<a href={router.href('topics', [topic])}>{topic}</a>
-      {:else}<span data-tip="Not found in this cluster">{topic}</span>{/if}
+      {#if model?.partitions.has(topic)}
+        <a href={router.href('topics', [topic])}>{topic}</a>
+      {:else}
+        <span data-tip="Not found in this cluster">{topic}</span>
+      {/if}
     {:else}
       {usedTopics === null ? 'Not reported' : 'None used yet'}
     {/each}

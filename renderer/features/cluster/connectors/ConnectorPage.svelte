@@ -109,13 +109,15 @@
 
 <PageHead title={name} crumbs={[{ label: 'Connectors', href: router.href('connectors') }]} actions={headActions}>
   {#snippet tabs()}
-    {#if details}<TabList
+    {#if details}
+      <TabList
         id={uid}
         tabs={connectorTabs}
         current={tab}
         label="Connector"
         onchange={(id) => router.setQuery({ tab: id })}
-      />{/if}
+      />
+    {/if}
   {/snippet}
   {#snippet facts()}
     {#if details}

@@ -91,8 +91,8 @@
     {:else}
       <CodeEditor bind:text language="json" label="Offsets as JSON" height={260} numbered />
       <p class="note">
-        Each entry has a <span class="mono">partition</span> and an <span class="mono">offset</span> in the plugin’s format.
-        A null offset removes it. Partitions that you leave out stay unchanged.
+        Each entry has a <span class="mono">partition</span> and an <span class="mono">offset</span> in the plugin’s
+        format. A null offset removes it. Partitions that you leave out stay unchanged.
       </p>
     {/if}
     {#snippet before()}

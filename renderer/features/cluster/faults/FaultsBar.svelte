@@ -64,7 +64,9 @@
         {#each faults as { text, heal }, index (index)}
           <li class="fault">
             <StateGlyph shape="triangle" tone="lost" size={10} />{text}
-            {#if faults.length > 1}<IconButton label="Heal {text}" onclick={heal}><X size={12} /></IconButton>{/if}
+            {#if faults.length > 1}
+              <IconButton label="Heal {text}" onclick={heal}><X size={12} /></IconButton>
+            {/if}
           </li>
         {/each}
       </ul>

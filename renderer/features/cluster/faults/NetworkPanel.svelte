@@ -218,9 +218,11 @@
     <div class="outlook" role="status" aria-label="Effects">
       <h3>{changedLinks.length > 0 ? 'Predicted effects' : 'Effects'}</h3>
       <ul>
-        {#each predictionLines as sentence (sentence)}<li>{sentence}</li>{:else}<li class="caption">
-            No effect on leaders or writes is expected.
-          </li>{/each}
+        {#each predictionLines as sentence (sentence)}
+          <li>{sentence}</li>
+        {:else}
+          <li class="caption">No effect on leaders or writes is expected.</li>
+        {/each}
       </ul>
     </div>
   </div>

@@ -34,9 +34,9 @@
 {#if menu}
   {const { target, anchor } = $derived(menu)}
   <Menu
-    heading={typeof target === 'object'
-      ? linkName(target)
-      : `${typeof target === 'number' ? 'Broker' : 'Rack'} ${target}`}
+    heading={
+      typeof target === 'object' ? linkName(target) : `${typeof target === 'number' ? 'Broker' : 'Rack'} ${target}`
+    }
     notes={() => (typeof target === 'number' ? formatBrokerLossImpact(model.current, target, model.hidden) : [])}
     {items}
     {anchor}

@@ -211,9 +211,9 @@
       {scale}
       {clientsMax}
       {headline}
-      recordList={result
-        ? { key: '', toggle: (records) => router.go('drills', ['runs', result.runId], { records }) }
-        : undefined}
+      recordList={
+        result ? { key: '', toggle: (records) => router.go('drills', ['runs', result.runId], { records }) } : undefined
+      }
       endText={rewind ? '' : 'now'}
       tickText={(atMs) => (cause === null ? `${(recentMs - atMs) / 1000} s ago` : atMs < 0 ? '' : `${atMs / 1000} s`)}
       playhead={{ atMs: rewind?.atMs ?? scale.toMs, lengthMs: scale.toMs, seek, step }}

@@ -179,9 +179,11 @@
     aria-label="Partitions by broker"
     aria-rowcount={rows.length + 2}
     aria-colcount={columnCount}
-    aria-activedescendant={focused && rows.length > 0
-      ? cellId(activeRowIndex, rows[activeRowIndex]?.kind === 'topic' ? 0 : activeColumn)
-      : undefined}
+    aria-activedescendant={
+      focused && rows.length > 0
+        ? cellId(activeRowIndex, rows[activeRowIndex]?.kind === 'topic' ? 0 : activeColumn)
+        : undefined
+    }
     tabindex="0"
     bind:this={grid}
     onkeydown={handleKeydown}
@@ -230,9 +232,12 @@
             ? '&#10;Metadata cannot change'
             : ''}&#10;Committed up to {formatCount(quorum.highWatermark)}"
         >
-          Quorum {#if quorum.leaderId === null}<span class={{ 'no-leader': quorumText.isLeaderless }}>
+          Quorum
+          {#if quorum.leaderId === null}
+            <span class={{ 'no-leader': quorumText.isLeaderless }}>
               {quorumText.leader}
-            </span>{/if}
+            </span>
+          {/if}
         </div>
         {#each brokers as broker, index (broker.id)}
           {const node = $derived(quorum.nodes.find((other) => other.id === broker.id))}

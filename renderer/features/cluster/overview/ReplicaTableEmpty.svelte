@@ -43,9 +43,11 @@
       <Button look="primary" onclick={() => (screen.createTopicOpen = true)}>Create a topic</Button>
       <StartDemo />
     </div>
-    {#if hiddenCount > 0}<p class="caption">
+    {#if hiddenCount > 0}
+      <p class="caption">
         {plural(hiddenCount, 'hidden topic')}
-      </p>{/if}
+      </p>
+    {/if}
   {/if}
 </div>
 

@@ -45,12 +45,14 @@
       {plural(topic.partitionCount, 'partition')} · RF {topic.replicationFactor}{topic.internal ? ' · internal' : ''}
     </span>
     {#if summary.offline > 0}<span class="badge lost">{summary.offline} without leader</span>{/if}
-    {#if summary.refusing > 0}<span
+    {#if summary.refusing > 0}
+      <span
         class="badge lost"
         data-tip="Writes with acks=all are rejected: fewer replicas are in sync than min.insync.replicas"
       >
         {summary.refusing} rejecting writes
-      </span>{/if}
+      </span>
+    {/if}
     {#if summary.underReplicated > 0}<span class="badge degraded">{summary.underReplicated} under-replicated</span>{/if}
     <span class="space"></span>
     <span class="caption rate" data-tip="Records written per second, all partitions (sampled)">

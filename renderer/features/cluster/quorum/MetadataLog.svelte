@@ -111,8 +111,8 @@
   />
   {#if logInfo}
     <span class="caption">
-      offsets {formatCount(logInfo.logStartOffset)} to {formatCount(logInfo.highWatermark)} · {formatCount(rows.length)} changes
-      shown, without {plural(logInfo.noOpCount, 'no-op record')} · {progress}
+      offsets {formatCount(logInfo.logStartOffset)} to {formatCount(logInfo.highWatermark)} ·
+      {formatCount(rows.length)} changes shown, without {plural(logInfo.noOpCount, 'no-op record')} · {progress}
     </span>
   {/if}
 </Toolbar>
@@ -125,24 +125,28 @@
       keyOf={(row) => row.offset}
       selectedKey={Number.isNaN(chosenOffset) ? null : chosenOffset}
       onselect={(row) => router.setQuery({ offset: String(row.offset) })}
-      columns={[
-        { id: 'offset', label: 'Offset', width: 90, align: 'end', text: (row) => formatCount(row.offset) },
-        {
-          id: 'epoch',
-          label: 'Epoch',
-          width: 64,
-          cell: epochCell,
-          tip: 'Epoch of the quorum leader that wrote the record',
-        },
-        { id: 'time', label: 'Time', width: 110, quiet: true, text: (row) => formatTimestamp(row.timestampMs) },
-        { id: 'sentence', label: 'Change', width: 320, grow: true, text: (row) => row.sentence },
-        { id: 'type', label: 'Record', width: 210, quiet: true, text: (row) => row.type },
-      ] satisfies Column<Row>[]}
+      columns={
+        [
+          { id: 'offset', label: 'Offset', width: 90, align: 'end', text: (row) => formatCount(row.offset) },
+          {
+            id: 'epoch',
+            label: 'Epoch',
+            width: 64,
+            cell: epochCell,
+            tip: 'Epoch of the quorum leader that wrote the record',
+          },
+          { id: 'time', label: 'Time', width: 110, quiet: true, text: (row) => formatTimestamp(row.timestampMs) },
+          { id: 'sentence', label: 'Change', width: 320, grow: true, text: (row) => row.sentence },
+          { id: 'type', label: 'Record', width: 210, quiet: true, text: (row) => row.type },
+        ] satisfies Column<Row>[]
+      }
     >
       {#snippet empty()}
-        {#if entries.length > 0}<EmptyState title="No change matches" />{:else if !refusal}<EmptyState
-            title="Reading the metadata log…"
-          />{/if}
+        {#if entries.length > 0}
+          <EmptyState title="No change matches" />
+        {:else if !refusal}
+          <EmptyState title="Reading the metadata log…" />
+        {/if}
       {/snippet}
     </DataTable>
   {/snippet}

@@ -15,8 +15,11 @@
 <Dialog bind:open={() => true, onclose} title="Run {name} with Highwater" width={560}>
   <DialogForm {onclose} close="Close">
     <p>
-      {#if project === undefined}Save this as <code>highwater.yaml</code> in your project, and open that folder.
-      {:else}Add this to <code>{project.fileName}</code>{project.hasServices ? ', under its services' : ''}.{/if}
+      {#if project === undefined}
+        Save this as <code>highwater.yaml</code> in your project, and open that folder.
+      {:else}
+        Add this to <code>{project.fileName}</code>{project.hasServices ? ', under its services' : ''}.
+      {/if}
       Fill in the command. You can then start and stop the service here, and read its output.
     </p>
     <pre class="mono" data-no-terms>{text}</pre>

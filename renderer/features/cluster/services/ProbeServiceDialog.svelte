@@ -32,14 +32,17 @@
     submitting="Starting…"
     disabled={plan.value?.obstacle !== null}
   >
-    {#if plan.refusal}<RefusalBox refusal={plan.refusal} onretry={load} />
-    {:else if plan.value === null}<p>Reading its records…</p>
-    {:else if plan.value.obstacle}<FormWarning>{plan.value.obstacle.text}</FormWarning>
+    {#if plan.refusal}
+      <RefusalBox refusal={plan.refusal} onretry={load} />
+    {:else if plan.value === null}
+      <p>Reading its records…</p>
+    {:else if plan.value.obstacle}
+      <FormWarning>{plan.value.obstacle.text}</FormWarning>
     {:else}
       {const { from, to, record, key, match, check } = $derived(plan.value.request)}
       <p>
-        The probe crashes and disturbs {name} at each of its requests, and finds out whether it loses a record. That takes
-        up to five minutes.
+        The probe crashes and disturbs {name} at each of its requests, and finds out whether it loses a record. That
+        takes up to five minutes.
       </p>
       <dl data-no-terms>
         <dt>Input</dt>
@@ -48,18 +51,21 @@
         <dd><code>{record}</code></dd>
         <dt>Results</dt>
         <dd>
-          {#if check}The ids that its check prints{:else}{formatList(to)}, with the id in
-            <code>{match ?? 'key'}</code>{/if}
+          {#if check}
+            The ids that its check prints
+          {:else}
+            {formatList(to)}, with the id in <code>{match ?? 'key'}</code>
+          {/if}
         </dd>
       </dl>
       <p class="note">
-        It runs further copies of {name} on a temporary cluster. They use the same files and databases, which get the results
-        of these test records.
+        It runs further copies of {name} on a temporary cluster. They use the same files and databases, which get the
+        results of these test records.
       </p>
     {/if}
-    {#snippet before()}<Button look="link" onclick={() => router.go('drills', ['probe'])}>
-        Set it up by hand
-      </Button>{/snippet}
+    {#snippet before()}
+      <Button look="link" onclick={() => router.go('drills', ['probe'])}>Set it up by hand</Button>
+    {/snippet}
   </DialogForm>
 </Dialog>
 

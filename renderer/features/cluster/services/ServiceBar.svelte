@@ -66,18 +66,20 @@
       <span class={{ truncate: declared }}>{origin.join(' · ')}</span>
     </div>
     {#if declared}
-      {#if !declared.isTraffic && !declared.container}<Button
+      {#if !declared.isTraffic && !declared.container}
+        <Button
           look="quiet"
           disabled={probes.isRunning}
           tip={probes.isRunning ? 'A probe is running' : undefined}
           onclick={() => (showsProbe = true)}
         >
           Probe…
-        </Button>{/if}
+        </Button>
+      {/if}
       <ServiceControls service={declared} />
-    {:else if canBeDeclared}<Button look="quiet" onclick={() => (showsDeclaration = true)}>
-        Run with Highwater…
-      </Button>{/if}
+    {:else if canBeDeclared}
+      <Button look="quiet" onclick={() => (showsDeclaration = true)}>Run with Highwater…</Button>
+    {/if}
     <IconButton label="Clear the selection" onclick={onclose}><X size={14} /></IconButton>
   </header>
   <div class="facts">
@@ -87,9 +89,7 @@
         {const { topic, groupId } = $derived(link)}
         {const { text, tone } = $derived(describeRead(link, model.current.groups))}
         <dt>Reads</dt>
-        <dd>
-          {@render topicLink(topic)}{#if groupId !== undefined}, as the {@render groupLink(groupId)}{/if}
-        </dd>
+        <dd>{@render topicLink(topic)}{#if groupId !== undefined}, as the {@render groupLink(groupId)}{/if}</dd>
         <dd class={['state', tone]}>{text}</dd>
       {/each}
       {#each unassignedGroupIds as groupId (groupId)}

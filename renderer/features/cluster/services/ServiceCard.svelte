@@ -13,8 +13,11 @@
 <button type="button" class={findClientTone(client)} aria-pressed={isSelected} onclick={onselect}>
   <span class="name"><WrappedName {name} /></span>
   <span class={['state', state.tone]} data-tip={state.tip}>{state.text}</span>
-  {#if note}<span class={note.tone}>{note.text}</span>
-  {:else if detail}<span class="detail truncate" data-no-terms>{detail}</span>{/if}
+  {#if note}
+    <span class={note.tone}>{note.text}</span>
+  {:else if detail}
+    <span class="detail truncate" data-no-terms>{detail}</span>
+  {/if}
 </button>
 
 <style>

@@ -27,7 +27,10 @@
   </Button>
 {/snippet}
 
-{#if isAnyActive}{@render control('stop', 'quiet')}
-{:else if isStopping}<Button look="quiet" disabled>Stopping…</Button>{/if}
+{#if isAnyActive}
+  {@render control('stop', 'quiet')}
+{:else if isStopping}
+  <Button look="quiet" disabled>Stopping…</Button>
+{/if}
 {#if startable.some(isServiceActive)}{@render control('restart', service ? 'plain' : 'quiet')}{/if}
 {#if canStart}{@render control('start', isAnyActive ? 'quiet' : 'primary')}{/if}

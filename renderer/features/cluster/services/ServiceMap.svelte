@@ -110,7 +110,8 @@
     <svg aria-hidden="true">
       {#each wires as { key, style, isActive } (key)}
         <g class={[style, { active: isActive, dimmed: activeId !== null && !isActive }]}>
-          <path class="wire" d={shapes.get(key)?.path} /><path class="head" d={shapes.get(key)?.head} />
+          <path class="wire" d={shapes.get(key)?.path} />
+          <path class="head" d={shapes.get(key)?.head} />
         </g>
       {/each}
     </svg>
@@ -134,8 +135,11 @@
             onpointerleave={() => (pointedId = null)}
             {@attach isSelected && revealSelected}
           >
-            {#if 'kind' in node}<ServiceCard client={node} {isSelected} onselect={() => onselect(node)} />
-            {:else}<TopicPill topic={node} />{/if}
+            {#if 'kind' in node}
+              <ServiceCard client={node} {isSelected} onselect={() => onselect(node)} />
+            {:else}
+              <TopicPill topic={node} />
+            {/if}
           </div>
         {/each}
       </div>

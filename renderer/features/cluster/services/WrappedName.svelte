@@ -6,7 +6,9 @@
 
 <b data-tip={name.length >= longNameLengthMin ? name : undefined} data-no-terms>
   <bdi>
-    {#each name.split(/(?<=[._])/) as part, index (index)}{#if index > 0}<wbr />{/if}{part}{/each}
+    {#each name.split(/(?<=[._])/) as part, index (index)}
+      {#if index > 0}<wbr />{/if}{part}
+    {/each}
   </bdi>
 </b>
 

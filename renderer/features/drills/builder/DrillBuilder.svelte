@@ -276,9 +276,11 @@
 )}
   <button type="button" class="entry" {onclick} {onkeydown}>
     <span>{title}</span> <span class="detail">{detail}</span>
-    {#each problemsAt(problems, path) as problem, index (index)}<span class="problem">
+    {#each problemsAt(problems, path) as problem, index (index)}
+      <span class="problem">
         {describeFileProblem(problem)}
-      </span>{/each}
+      </span>
+    {/each}
   </button>
 {/snippet}
 
@@ -346,7 +348,9 @@
             <h2>Expectations</h2>
             <Button size="small" onclick={() => editEntry('expect', null)}>Add expectation</Button>
           </header>
-          <ul aria-label="Expectations">{@render entries('expect')}</ul>
+          <ul aria-label="Expectations">
+            {@render entries('expect')}
+          </ul>
         </div>
       </fieldset>
     {/snippet}
@@ -364,9 +368,9 @@
             </Button>
             <Button id="add-step" size="small" onclick={() => editStep(steps.length)}>Add step</Button>
           {/snippet}
-          {#if parsed === null}<p>
-              The YAML cannot be read. Your text is kept, and the lists can be edited once it is fixed.
-            </p>{/if}
+          {#if parsed === null}
+            <p>The YAML cannot be read. Your text is kept, and the lists can be edited once it is fixed.</p>
+          {/if}
           {#if failure !== ''}<p class="problem" role="alert">{failure}</p>{/if}
           <ol aria-label="Steps">
             {#each steps as step, index (index)}
@@ -427,7 +431,9 @@
   />
 {/if}
 <Dialog bind:open={() => form !== null, closeForm} title={form?.title ?? ''} width={640}>
-  {#if form}{#key form}<EntryFields {scope} {form} onclose={closeForm} />{/key}{/if}
+  {#if form}
+    {#key form}<EntryFields {scope} {form} onclose={closeForm} />{/key}
+  {/if}
 </Dialog>
 
 <style>

@@ -63,7 +63,9 @@
         {complete}
       />
     </div>
-  {:else}<PlannedStage source={summary?.source ?? ''} {onbroker} />{/if}
+  {:else}
+    <PlannedStage source={summary?.source ?? ''} {onbroker} />
+  {/if}
 {/snippet}
 
 {#if grammar.value}

@@ -21,17 +21,27 @@
 
 {#snippet inline(text: string)}
   {#each text.split(/(`[^`]*`|\*\*[^*]*\*\*|\b_[A-Z][^_]*_\b)/) as part, index (index)}
-    {#if part.startsWith('`')}<code>{part.slice(1, -1)}</code>{:else if part.startsWith('**')}<strong>
+    {#if part.startsWith('`')}
+      <code>{part.slice(1, -1)}</code>
+    {:else if part.startsWith('**')}
+      <strong>
         {part.slice(2, -2)}
-      </strong>{:else if part.startsWith('_')}<em>{part.slice(1, -1)}</em>{:else}{part}{/if}
+      </strong>
+    {:else if part.startsWith('_')}
+      <em>{part.slice(1, -1)}</em>
+    {:else}
+      {part}
+    {/if}
   {/each}
 {/snippet}
 
 <Dialog bind:open title="Drill reference" width={860}>
   <article>
     {#each blocks as block, index (index)}
-      {#if block.startsWith('#')}<h3>{block.replace(/^#+ /, '')}</h3>
-      {:else if block.startsWith('```')}<pre>{block.replaceAll(/```\w*\n?/g, '')}</pre>
+      {#if block.startsWith('#')}
+        <h3>{block.replace(/^#+ /, '')}</h3>
+      {:else if block.startsWith('```')}
+        <pre>{block.replaceAll(/```\w*\n?/g, '')}</pre>
       {:else if block.startsWith('|')}
         <table>
           <tbody>
@@ -42,7 +52,9 @@
             {/each}
           </tbody>
         </table>
-      {:else}<p>{@render inline(block.replace(/^- /, ''))}</p>{/if}
+      {:else}
+        <p>{@render inline(block.replace(/^- /, ''))}</p>
+      {/if}
     {/each}
   </article>
 </Dialog>

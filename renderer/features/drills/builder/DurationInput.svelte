@@ -33,7 +33,9 @@
     oninput={(event) => change(event.currentTarget.value, unit)}
   />
   <select aria-label="Unit" value={unit} onchange={(event) => change(given.amount, event.currentTarget.value)}>
-    <option value="ms">milliseconds</option><option value="s">seconds</option><option value="m">minutes</option>
+    <option value="ms">milliseconds</option>
+    <option value="s">seconds</option>
+    <option value="m">minutes</option>
   </select>
 </div>
 

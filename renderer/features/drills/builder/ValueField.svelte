@@ -141,9 +141,11 @@
   {#each new Set(all.map((each) => each.group)) as group (group)}
     {const members = $derived(all.filter((each) => each.group === group))}
     {#snippet rows()}
-      {#each members as each (each.value)}<option value={each.value} disabled={each.isDisabled}>
+      {#each members as each (each.value)}
+        <option value={each.value} disabled={each.isDisabled}>
           {each.label}
-        </option>{/each}
+        </option>
+      {/each}
     {/snippet}
     {#if group}<optgroup label={group}>{@render rows()}</optgroup>{:else}{@render rows()}{/if}
   {/each}
@@ -188,7 +190,9 @@
   {:else if value !== undefined || isRequired}
     {#if chosen && !(chosen.shape.kind === 'choice' && chosen.shape.options[0] === map[chosen.key])}
       {#key chosen.key}{@render member(chosen, chosen.valueLabel ?? chosen.label)}{/key}
-    {:else if chosen}{@render failure(problemsOf(chosen.key))}{/if}
+    {:else if chosen}
+      {@render failure(problemsOf(chosen.key))}
+    {/if}
     {#each fields.filter(isShown) as field (field.key)}{@render member(field, field.label)}{/each}
     {@render failure(problemsOf(''))}
   {/if}
@@ -241,19 +245,23 @@
 {:else}
   <Field {label} {hint} error={formatProblems(problems)}>
     {#snippet control(props)}
-      {#if shape.kind === 'duration'}<DurationInput control={props} {value} {fallback} {onchange} />
+      {#if shape.kind === 'duration'}
+        <DurationInput control={props} {value} {fallback} {onchange} />
       {:else if isSelect}
         <select
           {...props}
           value={text}
           onchange={(event) => onchange(parseTypedValue(shape, event.currentTarget.value))}
         >
-          {#if !isRequired}<option value="">
+          {#if !isRequired}
+            <option value="">
               {fallback === undefined ? 'None' : `Default: ${describeOption(scope, shape, fallback).label}`}
             </option>
-          {:else if text === ''}<option value="">
+          {:else if text === ''}
+            <option value="">
               {known.length === 0 ? 'The drill has none yet' : 'Choose one'}
-            </option>{/if}
+            </option>
+          {/if}
           {@render options(
             [...new Set([...known, text])].filter(Boolean).map((each) => describeOption(scope, shape, each)),
           )}
@@ -273,9 +281,11 @@
             else onchange(parseTypedValue(shape, typed));
           }}
         />
-        {#if shape.kind === 'text'}<datalist id={uid}>
+        {#if shape.kind === 'text'}
+          <datalist id={uid}>
             {#each known as option (option)}<option value={option}></option>{/each}
-          </datalist>{/if}
+          </datalist>
+        {/if}
       {/if}
     {/snippet}
   </Field>

@@ -35,16 +35,21 @@
   <h3><a href={router.href('drills', [name])}>{drill?.title ?? name}</a></h3>
   <p>{drill?.question ?? draft?.problems.map(formatFileProblem)[0]}</p>
   <div class="foot">
-    {#if userDrills.failures.has(name)}<Chip tone="lost">Not saved</Chip>
-    {:else if hasProblems}<Chip tone="lost">Not a valid drill</Chip>
-    {:else if draft && original}<Chip tone="accent">Changed</Chip>
+    {#if userDrills.failures.has(name)}
+      <Chip tone="lost">Not saved</Chip>
+    {:else if hasProblems}
+      <Chip tone="lost">Not a valid drill</Chip>
+    {:else if draft && original}
+      <Chip tone="accent">Changed</Chip>
     {:else if lastRun}
       <a class="last" href={router.href('drills', ['runs', lastRun.runId])} data-tip={lastRun.summary}>
         <Chip tone={findShownRunState(lastRun) === 'failed' ? 'lost' : 'plain'}>
           Last run: {describeLastRun(lastRun)}
         </Chip>
       </a>
-    {:else}<span class="caption truncate">{original ? drillLevelLabels[original.level] : name}</span>{/if}
+    {:else}
+      <span class="caption truncate">{original ? drillLevelLabels[original.level] : name}</span>
+    {/if}
     <!-- A drill that starts programs runs only from its own screen, which shows their commands first. -->
     {#if drill && !hasProblems && drill.programs.length === 0}
       {#if findStoppedWorkspace(page)}

@@ -54,11 +54,13 @@
     onchange={(value) => router.setQuery({ subject: value })}
   />
   <p role="status">
-    {#if feed.isRunning}A drill is running. <a href={router.href('drills', ['run'])}>
-        Watch it
-      </a>{:else if starter.progress}{starter.progress}{:else}<span class="place">
-        Drills run on a temporary cluster.
-      </span>{/if}
+    {#if feed.isRunning}
+      A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a>
+    {:else if starter.progress}
+      {starter.progress}
+    {:else}
+      <span class="place">Drills run on a temporary cluster.</span>
+    {/if}
   </p>
 </div>
 {#each userDrills.problems as message (message)}
@@ -76,20 +78,17 @@
     <EmptyState title="No drill matches “{search}”">
       Names, titles, descriptions and tags were searched{subject && ` in “${subject}”`}. To practice an incident, open
       <a href={router.href('drills', ['on-call'])}>On call</a>.
-      {#snippet actions()}<Button onclick={() => router.setQuery({ q: null, subject: null })}>
-          Clear the search
-        </Button>{/snippet}
+      {#snippet actions()}
+        <Button onclick={() => router.setQuery({ q: null, subject: null })}>Clear the search</Button>
+      {/snippet}
     </EmptyState>
   {/if}
   {#each groups.slice(0, shownCount) as group (group.title)}
     <h2>{group.title}</h2>
     <ul>
-      {#each group.drills as original (original.name)}<DrillCard
-          name={original.name}
-          {original}
-          {runs}
-          {starter}
-        />{/each}
+      {#each group.drills as original (original.name)}
+        <DrillCard name={original.name} {original} {runs} {starter} />
+      {/each}
     </ul>
   {/each}
 </nav>

@@ -49,12 +49,19 @@
     transform="translate({rowLeft} {placed.ys[index]})"
   >
     <rect class="body" y={-placed.height / 2} width={rowWidth} height={placed.height} rx={placed.height / 4} />
-    {#if row.isController}{@render icon(Crown, 12, 12)}
-    {:else if row.kind === 'broker'}{@render icon(Server, 12, 11)}
-    {:else if row.label}<text x="12" y="3.3">{row.label}</text>
-    {:else if row.kind === 'leader'}<path class="role" d="M12 -4.500l4.500 4.500l-4.500 4.500l-4.500 -4.500z" />
-    {:else if row.kind === 'follower'}<circle class="role" cx="12" r="2.5" />{/if}
-    {#if row.kind === 'broker'}<text class="name" x={cell.left} y="3.5">{shorten(row.label ?? '', 16)}</text>
+    {#if row.isController}
+      {@render icon(Crown, 12, 12)}
+    {:else if row.kind === 'broker'}
+      {@render icon(Server, 12, 11)}
+    {:else if row.label}
+      <text x="12" y="3.3">{row.label}</text>
+    {:else if row.kind === 'leader'}
+      <path class="role" d="M12 -4.500l4.500 4.500l-4.500 4.500l-4.500 -4.500z" />
+    {:else if row.kind === 'follower'}
+      <circle class="role" cx="12" r="2.5" />
+    {/if}
+    {#if row.kind === 'broker'}
+      <text class="name" x={cell.left} y="3.5">{shorten(row.label ?? '', 16)}</text>
     {:else}
       {@render cells(0, tailStart, '')}
       {@render cells(tailStart, row.cells, row.tail ?? '')}

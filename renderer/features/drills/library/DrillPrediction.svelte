@@ -37,9 +37,11 @@
       <RunButton source={drill.source} disabled={starter.isBusy} onrun={run}><Play size={14} /> Run it</RunButton>
       <a href={router.href('drills', [drill.name])}>Show the steps</a>
       <p role="status">
-        {#if feed.isRunning}A drill is running. <a href={router.href('drills', ['run'])}>
-            Watch it
-          </a>{:else}{starter.progress}{/if}
+        {#if feed.isRunning}
+          A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a>
+        {:else}
+          {starter.progress}
+        {/if}
       </p>
     </div>
     <details>

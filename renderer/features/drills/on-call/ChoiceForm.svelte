@@ -35,19 +35,27 @@
 
 <form onsubmit={actOnce(() => choose)}>
   <Field label={what}>
-    {#snippet control(props)}<select {...props} {disabled} bind:value={kind}>
+    {#snippet control(props)}
+      <select {...props} {disabled} bind:value={kind}>
         <option value="">Choose …</option>
         {#each kinds as each (each)}<option value={each}>{choices[each].label}</option>{/each}
-      </select>{/snippet}
+      </select>
+    {/snippet}
   </Field>
   <div class="row">
     <Field label={where} wide>
-      {#snippet control(props)}<select {...props} disabled={disabled || targetKind === null} bind:value={target}>
+      {#snippet control(props)}
+        <select {...props} disabled={disabled || targetKind === null} bind:value={target}>
           <option value="">Choose …</option>
-          {#if targetKind !== null}{#each targetOptions as each (each)}<option value={each}>
+          {#if targetKind !== null}
+            {#each targetOptions as each (each)}
+              <option value={each}>
                 {formatIncidentTarget(targetKind, each)}
-              </option>{/each}{/if}
-        </select>{/snippet}
+              </option>
+            {/each}
+          {/if}
+        </select>
+      {/snippet}
     </Field>
     <Button type="submit" disabled={disabled || !isReady}>{button}</Button>
   </div>

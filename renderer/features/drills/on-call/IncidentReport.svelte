@@ -18,10 +18,13 @@
 </script>
 
 {#snippet time(atMs: number | null, otherwise: string)}
-  {#if atMs === null}<span>{otherwise}</span>
-  {:else}<button type="button" onclick={() => onseek(atMs)}>
+  {#if atMs === null}
+    <span>{otherwise}</span>
+  {:else}
+    <button type="button" onclick={() => onseek(atMs)}>
       {atMs < (report.brokeAtMs ?? Infinity) ? 'beforehand' : `after ${timeSinceFailureText(report, atMs)}`}
-    </button>{/if}
+    </button>
+  {/if}
 {/snippet}
 
 <section class="panel-surface" aria-label="Incident summary">
@@ -29,12 +32,15 @@
     {#if report.onCall !== null}
       <div>
         <h2>Your actions since the failure</h2>
-        {#if actions.length === 0}<p>No diagnosis, repair or change was recorded.</p>{:else}
+        {#if actions.length === 0}
+          <p>No diagnosis, repair or change was recorded.</p>
+        {:else}
           <ul aria-label="Your actions">
-            {#each actions as { atMs, text }, index (index)}<li>
-                {@render time(atMs, 'by the end')}<b>{text}</b>
-              </li>{/each}
-          </ul>{/if}
+            {#each actions as { atMs, text }, index (index)}
+              <li>{@render time(atMs, 'by the end')}<b>{text}</b></li>
+            {/each}
+          </ul>
+        {/if}
         {#if lesson !== null}<p class="lesson">{lesson}</p>{/if}
       </div>
     {/if}
@@ -53,8 +59,12 @@
             <div>
               <b>{signal.sees}</b>
               <span>{signal.screen}</span>
-              {#if signal.command}<span><i>Command line</i> {signal.command}</span>{/if}
-              {#if signal.metric}<span><i>Metrics</i> {signal.metric}</span>{/if}
+              {#if signal.command}
+                <span><i>Command line</i> {signal.command}</span>
+              {/if}
+              {#if signal.metric}
+                <span><i>Metrics</i> {signal.metric}</span>
+              {/if}
             </div>
           </li>
         {/each}

@@ -17,8 +17,9 @@
   <section class="bar" aria-label="On call">
     <Phone size={14} />
     <p>
-      <b>On call</b> for {formatMinutesAndSeconds(drills.run?.elapsedMs ?? 0)}{#if showsIncidentCluster}. The screens
-        show the incident’s temporary cluster until you close the incident.{/if}
+      <b>On call</b> for {formatMinutesAndSeconds(drills.run?.elapsedMs ?? 0)}{#if showsIncidentCluster}
+        . The screens show the incident’s temporary cluster until you close the incident.
+      {/if}
     </p>
     {#if onCall.noticedAtMs === null}
       <Button size="small" onclick={() => void actions.notice()}>Something is wrong</Button>

@@ -81,7 +81,9 @@
     {#if isStarting}<span class="note">Starting the cluster…</span>{/if}
   </div>
   {#if refusal}<RefusalBox {refusal} />{/if}
-  {#if busy}<p class="note">A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a></p>{/if}
+  {#if busy}
+    <p class="note">A drill is running. <a href={router.href('drills', ['run'])}>Watch it</a></p>
+  {/if}
   {#each shownLevels as shown (shown)}
     <h2>{difficultyLabels[shown]}</h2>
     <div class="cards">

@@ -130,9 +130,13 @@
 
 <PageHead title={drill?.title ?? name} crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
   {#snippet facts()}
-    {#if startProgress !== null}<span role="status">{startProgress}</span>
-    {:else if drill}<Chip>{draft && original ? 'Changed' : drillLevelLabels[drill.level]}</Chip>
-    {:else if problems.length > 0}<Chip tone="lost">Not a valid drill</Chip>{/if}
+    {#if startProgress !== null}
+      <span role="status">{startProgress}</span>
+    {:else if drill}
+      <Chip>{draft && original ? 'Changed' : drillLevelLabels[drill.level]}</Chip>
+    {:else if problems.length > 0}
+      <Chip tone="lost">Not a valid drill</Chip>
+    {/if}
   {/snippet}
   {#snippet actions()}
     {#if lastRun && !isEditing}
@@ -163,9 +167,7 @@
   <p role="status"><StateGlyph shape="triangle" tone="degraded" />{warning}</p>
 {/each}
 {#if saveFailure}
-  <p role="status">
-    <StateGlyph shape="triangle" tone="lost" />Your changes are not saved yet: {saveFailure.message}
-  </p>
+  <p role="status"><StateGlyph shape="triangle" tone="lost" />Your changes are not saved yet: {saveFailure.message}</p>
 {:else if draft && isEditing && userDrills.directory === null}
   <p>
     This drill is deleted when Highwater quits, because it was started with --ephemeral. Save it as a file to keep it.
@@ -192,9 +194,11 @@
         >
           Save as a file
         </Button>
-        {#if draft}<Button size="small" onclick={discard}>
+        {#if draft}
+          <Button size="small" onclick={discard}>
             {original ? 'Undo all changes' : 'Delete drill'}
-          </Button>{/if}
+          </Button>
+        {/if}
       {/snippet}
     </DrillEditor>
   {:catch error}

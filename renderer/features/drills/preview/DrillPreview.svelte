@@ -48,7 +48,9 @@
     <StepsPanel>
       {#snippet actions()}<Button id="edit-drill" look="link" size="small" onclick={onedit}>Edit</Button>{/snippet}
       <ol aria-label="Steps">
-        {#each steps as step, index (index)}<li><span>{index + 1}</span>{step}</li>{/each}
+        {#each steps as step, index (index)}
+          <li><span>{index + 1}</span>{step}</li>
+        {/each}
       </ol>
     </StepsPanel>
   {/snippet}

@@ -167,14 +167,9 @@
 
 {#snippet textField(name: TextSetting, label: string, hint = '', placeholder = '', wide = false)}
   <Field {label} {hint} {wide} error={errors[name] ?? null}>
-    {#snippet control(props)}<input
-        {...props}
-        class="mono"
-        spellcheck="false"
-        autocomplete="off"
-        {placeholder}
-        bind:value={texts[name]}
-      />{/snippet}
+    {#snippet control(props)}
+      <input {...props} class="mono" spellcheck="false" autocomplete="off" {placeholder} bind:value={texts[name]} />
+    {/snippet}
   </Field>
 {/snippet}
 
@@ -204,12 +199,9 @@
       {@render textField('directory', 'Folder', 'where the commands run', 'where Highwater was started')}
       {@render textField('ready', 'Ready text', 'printed when the program has started')}
       <Field label="Environment" hint="NAME=value, one per line" error={env === null ? 'a line has no "="' : null} wide>
-        {#snippet control(props)}<textarea
-            {...props}
-            class="mono"
-            rows="2"
-            spellcheck="false"
-            bind:value={draft.environment}></textarea>{/snippet}
+        {#snippet control(props)}
+          <textarea {...props} class="mono" rows="2" spellcheck="false" bind:value={draft.environment}></textarea>
+        {/snippet}
       </Field>
       <h3>Input records</h3>
       {@render textField('record', 'Value', '{id} and {number} are filled in', '{"id":"{id}","number":{number}}')}
@@ -217,12 +209,9 @@
       {@render textField('schema', 'Schema file', 'Avro, Protobuf or JSON Schema')}
       {@render textField('message', 'Protobuf message type', '', 'the first in the file')}
       <Field label="Headers" hint="name=value, one per line" error={headers === null ? 'a line has no "="' : null}>
-        {#snippet control(props)}<textarea
-            {...props}
-            class="mono"
-            rows="2"
-            spellcheck="false"
-            bind:value={draft.headers}></textarea>{/snippet}
+        {#snippet control(props)}
+          <textarea {...props} class="mono" rows="2" spellcheck="false" bind:value={draft.headers}></textarea>
+        {/snippet}
       </Field>
       <ChoiceField
         label="Ids"
@@ -250,7 +239,9 @@
       <NumberField label="At most" hint="minutes" min={1} max={60} required bind:value={minutes} />
     </div>
   </details>
-  {#if refusal}<div class="wide"><RefusalBox {refusal} /></div>{/if}
+  {#if refusal}
+    <div class="wide"><RefusalBox {refusal} /></div>
+  {/if}
   <p class="wide last">
     <Button look="primary" type="submit" disabled={sending}><Play size={14} /> Probe it</Button>
     <span>The program runs on this computer, against a new cluster that is removed afterwards.</span>

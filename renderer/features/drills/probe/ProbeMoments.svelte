@@ -37,24 +37,39 @@
     href={router.href('drills', ['runs', `probe.${probeId}.${index}`])}
     data-tip="{describeInjectedFault(result.moment)}: {describeFaultImpact(result)}. Opens the replay."
   >
-    <StateGlyph shape={look.shape} tone={look.tone} size={10} />{formatInjectedFaultLabel(
-      result.moment,
-    )}{#if result.outcome === 'broken' || result.warnings}:
-      {describeFaultImpact({ ...result, slowestMs: null })}{:else if result.outcome === 'undecided'}: undecided{:else if result.note}:
-      {result.note}{:else if result.longestPauseMs !== undefined}:
-      {describeFaultImpact({ ...result, slowestMs: null })}{/if}
+    <StateGlyph shape={look.shape} tone={look.tone} size={10} />{formatInjectedFaultLabel(result.moment)}{#if
+      result.outcome === 'broken' || result.warnings
+    }
+      : {describeFaultImpact({ ...result, slowestMs: null })}
+    {:else if result.outcome === 'undecided'}
+      : undecided
+    {:else if result.note}
+      : {result.note}
+    {:else if result.longestPauseMs !== undefined}
+      : {describeFaultImpact({ ...result, slowestMs: null })}
+    {/if}
   </a>
 {/snippet}
 
 <table class="plain-table">
-  <caption class="visually-hidden">The program’s requests, and the outcome of the faults injected at each</caption>
+  <caption class="visually-hidden">
+    The program’s requests, and the outcome of the faults injected at each
+  </caption>
   <thead>
-    <tr><th scope="col">Program</th><th scope="col" class="end">Cluster</th><th scope="col">Injected faults</th></tr>
+    <tr>
+      <th scope="col">Program</th>
+      <th scope="col" class="end">Cluster</th>
+      <th scope="col">Injected faults</th>
+    </tr>
   </thead>
   {#each phases as { phase, title, steps } (phase)}
     {#if steps.length > 0}
       <tbody>
-        <tr class="phase"><th scope="rowgroup">{title}</th><td class="wire"></td><td></td></tr>
+        <tr class="phase">
+          <th scope="rowgroup">{title}</th>
+          <td class="wire"></td>
+          <td></td>
+        </tr>
         {#each steps as step (step.api)}
           <tr>
             <th scope="row">
@@ -62,8 +77,10 @@
             </th>
             <td class="wire">
               <svg viewBox="0 0 150 48" preserveAspectRatio="none" aria-hidden="true">
-                <path d="M0 14H142" /><path class="head" d="M150 14l-9-4v8z" />
-                <path stroke-dasharray="4 3" d="M8 34H150" /><path class="head" d="M0 34l9-4v8z" />
+                <path d="M0 14H142" />
+                <path class="head" d="M150 14l-9-4v8z" />
+                <path stroke-dasharray="4 3" d="M8 34H150" />
+                <path class="head" d="M0 34l9-4v8z" />
               </svg>
             </td>
             <td class="marks">

@@ -77,9 +77,11 @@
   ]}
 >
   {#snippet facts()}
-    {#if report}<span>{formatDateTimeWithoutMillis(report.startedWallMs)}</span><span>
+    {#if report}
+      <span>{formatDateTimeWithoutMillis(report.startedWallMs)}</span><span>
         {(report.elapsedMs / 1000).toFixed(0)} s
-      </span>{/if}
+      </span>
+    {/if}
   {/snippet}
   {#snippet actions()}
     {#if report && report.findings.length + warnings.length > 0}

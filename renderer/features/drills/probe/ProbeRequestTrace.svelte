@@ -13,7 +13,9 @@
 <p>{trace.summary}</p>
 {#if trace.exchanges.length > 0}
   <table class="plain-table">
-    <caption class="visually-hidden">The program’s last requests and their responses</caption>
+    <caption class="visually-hidden">
+      The program’s last requests and their responses
+    </caption>
     <thead>
       <tr>
         <th scope="col">Program</th>

@@ -77,9 +77,9 @@
     {#if choices.length === 0 && setting?.range}
       <p class="wide">No other value suits this drill’s brokers and steps.</p>
     {/if}
-    {#if preset}<p class="wide">
-        {preset.summary} It runs with the preset’s own timeouts, unless the file sets others.
-      </p>{/if}
+    {#if preset}
+      <p class="wide">{preset.summary} It runs with the preset’s own timeouts, unless the file sets others.</p>
+    {/if}
     {#if engines.length > 1}
       <div class="wide">
         <Segmented
@@ -91,9 +91,12 @@
       </div>
     {/if}
     <p class="note">
-      {#if engine === 'real'}The drill runs again with the same seed, on a temporary cluster.
-      {:else}The simulation uses the same seed. There you can also skip or change a step, or add one by clicking a
-        broker or a link at any moment.{/if}
+      {#if engine === 'real'}
+        The drill runs again with the same seed, on a temporary cluster.
+      {:else}
+        The simulation uses the same seed. There you can also skip or change a step, or add one by clicking a broker or
+        a link at any moment.
+      {/if}
     </p>
   </DialogForm>
 </Dialog>

@@ -39,9 +39,9 @@
       {suggestion.label}
     </button>
   {/each}
-  {#if settings.length > 0}<button type="button" onclick={() => (isChanging = true)}>
-      something else changed…
-    </button>{/if}
+  {#if settings.length > 0}
+    <button type="button" onclick={() => (isChanging = true)}>something else changed…</button>
+  {/if}
 </section>
 {#if isChanging}<ChangeSetting {...offer} {settings} onclose={() => (isChanging = false)} />{/if}
 

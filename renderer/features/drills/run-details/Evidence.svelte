@@ -133,7 +133,10 @@
     <h2>Copy programs</h2>
     <table>
       <thead>
-        <tr><th scope="col">Program</th>{@render heads(copierHeaders)}</tr>
+        <tr>
+          <th scope="col">Program</th>
+          {@render heads(copierHeaders)}
+        </tr>
       </thead>
       <tbody>
         {#each copiers as each (each.client)}
@@ -180,9 +183,13 @@
             <td class="end">{ms(phases.refusedMs)}</td>
             <td class="end">{ms(each.totalMs)}</td>
             <td class="end">
-              {#if onseek}<button type="button" class="link" onclick={() => onseek(each.decidedAtMs)}>
+              {#if onseek}
+                <button type="button" class="link" onclick={() => onseek(each.decidedAtMs)}>
                   {(each.decidedAtMs / 1000).toFixed(1)} s
-                </button>{:else}{(each.decidedAtMs / 1000).toFixed(1)} s{/if}
+                </button>
+              {:else}
+                {(each.decidedAtMs / 1000).toFixed(1)} s
+              {/if}
             </td>
           </tr>
         {/each}
@@ -209,9 +216,13 @@
       {#each verdict.lostRecords.slice(0, lostShownMax) as each (`${each.producer}-${each.number}`)}
         <li>
           {each.producer} #{each.number}, {each.topic}-{each.partition} offset {each.offset ?? '?'}, acknowledged at
-          {#if onseek}<button type="button" class="link" onclick={() => onseek(each.acknowledgedAtMs)}>
+          {#if onseek}
+            <button type="button" class="link" onclick={() => onseek(each.acknowledgedAtMs)}>
               {(each.acknowledgedAtMs / 1000).toFixed(2)} s
-            </button>{:else}{(each.acknowledgedAtMs / 1000).toFixed(2)} s{/if}
+            </button>
+          {:else}
+            {(each.acknowledgedAtMs / 1000).toFixed(2)} s
+          {/if}
         </li>
       {/each}
     </ul>

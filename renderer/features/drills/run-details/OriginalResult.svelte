@@ -20,14 +20,20 @@
       <table>
         <thead>
           <tr>
-            <th scope="col">Measure</th><th scope="col">Live</th><th scope="col">
+            <th scope="col">Measure</th>
+            <th scope="col">Live</th>
+            <th scope="col">
               {verdict.isSimulated ? 'Simulated' : 'This drill'}
             </th>
           </tr>
         </thead>
         <tbody>
           {#each rows as { label, original, drill } (label)}
-            <tr><th scope="row">{label}</th><td>{original}</td><td>{drill}</td></tr>
+            <tr>
+              <th scope="row">{label}</th>
+              <td>{original}</td>
+              <td>{drill}</td>
+            </tr>
           {/each}
         </tbody>
       </table>

@@ -95,11 +95,13 @@
 
 {#if times.length > 1 && charts.length > 0}
   <div class="charts" bind:clientWidth={width}>
-    {#if atMs !== null && atMs >= fromMs && atMs <= toMs}<i
+    {#if atMs !== null && atMs >= fromMs && atMs <= toMs}
+      <i
         class="cursor"
         style:left="{plotMarginLeft +
-          ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * (width - plotMarginLeft - plotMarginRight)}px"
-      ></i>{/if}
+        ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * (width - plotMarginLeft - plotMarginRight)}px"
+      ></i>
+    {/if}
     {#each charts as chart (chart.kind)}
       {const compared = $derived(otherCharts.find(({ kind }) => kind === chart.kind))}
       <section>

@@ -92,9 +92,7 @@
   <div class="columns">
     {#if run.verdict}<Evidence verdict={run.verdict} {onseek} />{/if}
     <section>
-      <h2>
-        Steps{#if run.source !== ''}, with seed {run.seed}{/if}
-      </h2>
+      <h2>Steps{#if run.source !== ''}, with seed {run.seed}{/if}</h2>
       <PrefixNote owned={run.owned} />
       <StepList steps={run.steps} {onseek} />
     </section>

@@ -21,9 +21,13 @@
     <li class={{ running: step.outcome === 'running' }}>
       <StateGlyph shape={stepStyle.shape} tone={stepStyle.tone} />
       <span class="what">
-        {#if onseek}<button type="button" onclick={() => onseek(step.startMs)}>
+        {#if onseek}
+          <button type="button" onclick={() => onseek(step.startMs)}>
             {step.text}
-          </button>{:else}{step.text}{/if}
+          </button>
+        {:else}
+          {step.text}
+        {/if}
         {#if step.detail !== ''}<span class="detail">{step.detail}</span>{/if}
       </span>
       <span class="took">{step.endMs === null ? '…' : `${formatCount(Math.round(step.endMs - step.startMs))} ms`}</span>

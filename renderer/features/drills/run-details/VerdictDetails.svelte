@@ -38,15 +38,15 @@
       {/each}
     </ol>
   {/if}
-  {#if verdict.questions.length > 0 && !hasPredicted}<div class="why">
+  {#if verdict.questions.length > 0 && !hasPredicted}
+    <div class="why">
       <Predictions questions={verdict.questions} />
-    </div>{/if}
+    </div>
+  {/if}
   {#if outage !== null}
     <div class="why">
       <figure>
-        <figcaption>
-          {outage.title}: {formatDuration(outage.ms)}
-        </figcaption>
+        <figcaption>{outage.title}: {formatDuration(outage.ms)}</figcaption>
         <ul>
           {#each layOutElectionPhases(outage) as phase, index (index)}
             <li data-tip={phase.meaning}>

@@ -32,7 +32,9 @@
   <section>
     <h2>Client recovery</h2>
     <p class="legend" aria-hidden="true">
-      {#each Object.entries(outagePhaseLabels) as [name, words] (name)}<span><i class={name}></i>{words}</span>{/each}
+      {#each Object.entries(outagePhaseLabels) as [name, words] (name)}
+        <span><i class={name}></i>{words}</span>
+      {/each}
     </p>
     <div class="scroll">
       <table>
@@ -86,7 +88,9 @@
                   <button type="button" class="link" onclick={() => onseek(decidedAtMs)}>
                     election of broker {leader}, epoch {epoch}
                   </button>
-                {:else}{unknownValueText}{/if}
+                {:else}
+                  {unknownValueText}
+                {/if}
               </td>
             </tr>
           {/each}

@@ -117,10 +117,11 @@
 </script>
 
 {#snippet status({ isCertain, receivedBy }: CountedRecordView)}
-  {#if !isCertain}<Badge tone="degraded" tip="Possibly {count.measure}: only the count’s upper bound includes it">
-      possibly
-    </Badge>
-  {:else if receivedBy?.length}<Badge tip="Received by {receivedBy.join(', ')}">received</Badge>{/if}
+  {#if !isCertain}
+    <Badge tone="degraded" tip="Possibly {count.measure}: only the count’s upper bound includes it">possibly</Badge>
+  {:else if receivedBy?.length}
+    <Badge tip="Received by {receivedBy.join(', ')}">received</Badge>
+  {/if}
 {/snippet}
 {#snippet empty()}{/snippet}
 
@@ -129,16 +130,21 @@
     {#snippet actions()}
       {#if rows.length > 0}
         <Menu items={exports} heading={topics.length > 1 ? `Only the records of ${topic}` : `The records of ${topic}`}>
-          {#snippet trigger({ props })}<Button {...props} size="small">
+          {#snippet trigger({ props })}
+            <Button {...props} size="small">
               {topics.length > 1 ? 'Export this topic' : 'Export records'}
-            </Button>{/snippet}
+            </Button>
+          {/snippet}
         </Menu>
       {/if}
       <CloseButton label="Close the list of records" onclick={onclose} />
     {/snippet}
   </PanelHead>
-  {#if request.refusal}<RefusalBox refusal={request.refusal} onretry={load} />
-  {:else}<p role="status">{words?.notes.join(' ') ?? 'Loading…'}</p>{/if}
+  {#if request.refusal}
+    <RefusalBox refusal={request.refusal} onretry={load} />
+  {:else}
+    <p role="status">{words?.notes.join(' ') ?? 'Loading…'}</p>
+  {/if}
   {#if topic !== undefined}
     <div class="choices">
       {#if topics.length > 1}
@@ -147,7 +153,9 @@
             <option value={name}>{name} ({formatCount(all.filter((each) => each.topic === name).length)})</option>
           {/each}
         </select>
-      {:else}<span class="mono truncate">{topic}</span>{/if}
+      {:else}
+        <span class="mono truncate">{topic}</span>
+      {/if}
       {#each parts as part (part)}
         <DecoderChoice
           {part}

@@ -85,13 +85,15 @@
   {#snippet facts()}
     {#if run}
       {#if run.state === 'aborted'}<Chip tone="degraded">{runStateLabels.aborted}</Chip>{/if}
-      {#if run.verdict?.isSimulated}<Chip>Simulated</Chip>{:else}
+      {#if run.verdict?.isSimulated}
+        <Chip>Simulated</Chip>
+      {:else}
         <Chip>
-          {workspace?.dataDir === run.snapshot.dataDir ? workspace.name : 'Temporary cluster'}, {formatDateTimeWithoutMillis(
-            run.startedWallMs,
-          )}
+          {workspace?.dataDir === run.snapshot.dataDir ? workspace.name : 'Temporary cluster'},
+          {formatDateTimeWithoutMillis(run.startedWallMs)}
         </Chip>
-        <Chip>{formatRunEngine(run)}</Chip>{/if}
+        <Chip>{formatRunEngine(run)}</Chip>
+      {/if}
     {/if}
   {/snippet}
   {#snippet actions()}

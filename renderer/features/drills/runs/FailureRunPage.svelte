@@ -83,15 +83,14 @@
   {#snippet facts()}
     {#if run}
       <Chip>
-        {workspaces.find(router.route.workspace)?.name ?? 'This cluster'}, {formatDateTimeWithoutMillis(
-          run.startedWallMs,
-        )}
+        {workspaces.find(router.route.workspace)?.name ?? 'This cluster'},
+        {formatDateTimeWithoutMillis(run.startedWallMs)}
       </Chip>
-      {#if run.recording?.snapshot.profile === 'laptop'}<Chip
-          tip="The cluster’s timeouts were shorter than Kafka’s defaults, so its failovers were faster."
-        >
+      {#if run.recording?.snapshot.profile === 'laptop'}
+        <Chip tip="The cluster’s timeouts were shorter than Kafka’s defaults, so its failovers were faster.">
           short timeouts
-        </Chip>{/if}
+        </Chip>
+      {/if}
       {#if run.result?.isFinal === false}<Chip tone="degraded">In progress</Chip>{/if}
     {/if}
   {/snippet}
@@ -104,16 +103,19 @@
     {:else if run && canSimulate}
       <Button tip="Simulate this failure, and change its steps" onclick={() => void openWhatIf(run)}>What if…</Button>
     {/if}
-    {#if run && canSimulate}<Button look={canRepeat ? 'quiet' : 'plain'} onclick={() => void saveAsDrill(run)}>
-        Save as drill
-      </Button>{/if}
-    {#if isFailing}<Button onclick={stopRepetition}>Stop and repair</Button>
+    {#if run && canSimulate}
+      <Button look={canRepeat ? 'quiet' : 'plain'} onclick={() => void saveAsDrill(run)}>Save as drill</Button>
+    {/if}
+    {#if isFailing}
+      <Button onclick={stopRepetition}>Stop and repair</Button>
     {:else if canRepeat}
       <Button
         disabled={cluster.model === null}
-        tip={cluster.model === null
-          ? 'Start this cluster first'
-          : 'Cause this failure again, and compare how your services fare'}
+        tip={
+          cluster.model === null
+            ? 'Start this cluster first'
+            : 'Cause this failure again, and compare how your services fare'
+        }
         onclick={() => (isConfirming = true)}
       >
         Repeat…
@@ -123,7 +125,9 @@
 </PageHead>
 
 {#if request.refusal}<RefusalBox refusal={request.refusal} onretry={load} />{/if}
-{#if run && isLoaded}<FailureView {run} earlier={earlierRequest.value} />{:else if request.refusal === null}<EmptyState
-    title="Loading the result…"
-  />{/if}
+{#if run && isLoaded}
+  <FailureView {run} earlier={earlierRequest.value} />
+{:else if request.refusal === null}
+  <EmptyState title="Loading the result…" />
+{/if}
 <RepeatRunDialog {runId} bind:open={isConfirming} />

@@ -42,7 +42,8 @@
   {#snippet top()}
     <ResultCard {card} {recordList}>
       {#snippet actions()}
-        {#if lossFix}<Button
+        {#if lossFix}
+          <Button
             look="primary"
             size="small"
             onclick={() => router.go('producers', [], { ...lossFix.query, failure: String(run.startedWallMs) })}
@@ -85,7 +86,8 @@
       >
         <SaveRecording {replay} title={card.headline} name="failure" />
       </Replay>
-    {:else if count}{@render records()}
+    {:else if count}
+      {@render records()}
     {:else}
       <EmptyState title="This failure has no recording">
         Only its result was saved, by an earlier version of Highwater or on a full disk, or newer recordings have

@@ -64,11 +64,11 @@
 </script>
 
 <PageHead title={run.title} crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
-  {#snippet facts()}<Chip>
+  {#snippet facts()}
+    <Chip>
       {run.isOnOwnCluster ? 'Temporary cluster' : (workspaces.find(router.route.workspace)?.name ?? 'This cluster')}
-    </Chip><span>
-      {(run.elapsedMs / 1000).toFixed(1)} s
-    </span>{/snippet}
+    </Chip><span>{(run.elapsedMs / 1000).toFixed(1)} s</span>
+  {/snippet}
   {#snippet actions()}
     <Button look="danger" disabled={stopping} onclick={stop}><Square size={12} /> Stop and heal</Button>
   {/snippet}
@@ -77,13 +77,17 @@
   {#snippet top()}<ResultCard {card} label="Current run" />{/snippet}
   {#snippet stage()}
     <DrillStage {run} cluster={runModel} ageMs={run.isOnOwnCluster ? 0 : cluster.extrapolatedMs}>
-      {#snippet lanes(history)}<Timeline
+      {#snippet lanes(history)}
+        <Timeline
           timeline={toPlainTimeline(buildLiveLanes(timeline))}
           scale={createTimeScale({ fromMs: 0, toMs: axisLengthMs(run.elapsedMs) })}
         >
           {#if history}<LagCurve {history} label="Unprocessed records" toMs={axisLengthMs(run.elapsedMs)} />{/if}
-        </Timeline>{/snippet}
+        </Timeline>
+      {/snippet}
     </DrillStage>
   {/snippet}
-  {#snippet side()}<StepsPanel><RunSteps steps={run.steps} atMs={run.elapsedMs} /></StepsPanel>{/snippet}
+  {#snippet side()}
+    <StepsPanel><RunSteps steps={run.steps} atMs={run.elapsedMs} /></StepsPanel>
+  {/snippet}
 </DrillLayout>

@@ -101,22 +101,29 @@
   <div role="status">
     <strong>{headline}</strong>
     <p>
-      {#if isOver}Checking whether the clients recover. The report follows.
-      {:else if run.state === 'preparing'}Creating the topics and starting the clients.
-      {:else if onCall.noticedAtMs === null && !onCall.alert}Watch the clients, here or on the other screens. Something
-        will break, if it has not yet.
-      {:else if diagnosis === undefined}Use any screen to find the cause. All of them show the exercise’s cluster.
-      {:else}Your diagnosis: {formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
-        whether it is right.{/if}
+      {#if isOver}
+        Checking whether the clients recover. The report follows.
+      {:else if run.state === 'preparing'}
+        Creating the topics and starting the clients.
+      {:else if onCall.noticedAtMs === null && !onCall.alert}
+        Watch the clients, here or on the other screens. Something will break, if it has not yet.
+      {:else if diagnosis === undefined}
+        Use any screen to find the cause. All of them show the exercise’s cluster.
+      {:else}
+        Your diagnosis: {formatCauseOrRepair(incidentCauses[diagnosis.cause], [diagnosis.place])}. The report shows
+        whether it is right.
+      {/if}
     </p>
     {#if showsHint}<p>Look here first: {onCall.alert?.hint}.</p>{/if}
   </div>
-  {#if onCall.alert?.hint && !showsHint}<Button look="quiet" onclick={() => (showsHint = true)}>
-      Show a hint
-    </Button>{/if}
-  {#if onCall.noticedAtMs === null}<Button disabled={isBusy} onclick={() => void actions.notice()}>
+  {#if onCall.alert?.hint && !showsHint}
+    <Button look="quiet" onclick={() => (showsHint = true)}>Show a hint</Button>
+  {/if}
+  {#if onCall.noticedAtMs === null}
+    <Button disabled={isBusy} onclick={() => void actions.notice()}>
       {onCall.alert ? 'Acknowledge' : 'Something is wrong'}
-    </Button>{/if}
+    </Button>
+  {/if}
 </div>
 <div class="body">
   <div class="desk panel-surface">
@@ -147,9 +154,9 @@
       <section aria-label="Your reports and requests">
         <h2>Your reports and requests</h2>
         <ol>
-          {#each log as { atMs, text }, index (index)}<li>
-              <b>{formatMinutesAndSeconds(atMs)}</b><span>{text}</span>
-            </li>{/each}
+          {#each log as { atMs, text }, index (index)}
+            <li><b>{formatMinutesAndSeconds(atMs)}</b><span>{text}</span></li>
+          {/each}
         </ol>
       </section>
     {/if}
@@ -165,9 +172,8 @@
     />
     <section aria-label="Client log">
       <PanelHead title="Client log" meta="newest first" />
-      {#if clientLogLines.length === 0}<EmptyState title="Nothing yet">
-          Errors, retries and rebalances of the clients.
-        </EmptyState>
+      {#if clientLogLines.length === 0}
+        <EmptyState title="Nothing yet">Errors, retries and rebalances of the clients.</EmptyState>
       {:else}
         <ol class="lines">
           {#each clientLogLines as mark (`${mark.client}/${mark.atMs}/${mark.text}`)}

@@ -129,9 +129,11 @@
 
 {#snippet title(run: RunRow)}
   <span class="wrapped title" data-tip={run.title}>{run.title}</span>
-  {#if run.status !== ''}<span class="status">
+  {#if run.status !== ''}
+    <span class="status">
       <Chip tone={run.hasFailed ? 'lost' : 'plain'}>{run.status}</Chip>
-    </span>{/if}
+    </span>
+  {/if}
 {/snippet}
 {#snippet result(run: RunRow)}
   <StateGlyph shape={glyphShapes[run.tone]} tone={run.tone} size={10} />
@@ -183,16 +185,14 @@
   <Dialog bind:open={() => true, () => (runToDelete = null)} title="Delete this run?">
     <DialogForm onsubmit={() => deleteRun(run)} onclose={() => (runToDelete = null)} submit="Delete" danger>
       <p>
-        “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and {run.isProbe ||
-        isServiceDrillId(run.runId)
-          ? 'the replays of all its failures'
-          : 'its replay'}.
+        “{run.title}” of {formatTime(run.startedWallMs)} is deleted permanently, with its result and
+        {run.isProbe || isServiceDrillId(run.runId) ? 'the replays of all its failures' : 'its replay'}.
         {#if isFailureRunId(run.runId) || isServiceDrillId(run.runId)}So is the copy of its lost records.{/if}
       </p>
       {#if repetitions.length > 0}
         <p>
-          {repetitions.length === 1 ? 'This repetition loses its' : 'These repetitions lose their'} comparison with it. To
-          keep a comparison, export the repetition’s report first.
+          {repetitions.length === 1 ? 'This repetition loses its' : 'These repetitions lose their'} comparison with it.
+          To keep a comparison, export the repetition’s report first.
         </p>
         <ul class="consequences">
           {#each repetitions as each (each.runId)}<li>“{each.title}” of {formatTime(each.startedWallMs)}</li>{/each}

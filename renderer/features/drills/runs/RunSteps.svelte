@@ -69,10 +69,13 @@
     {const hasNoEffect = $derived(step.hasNoEffect === true)}
     {const note = $derived(isLeftOut ? '' : state === 'done' && !hasNoEffect ? findRole(step) : detail)}
     <li aria-current={step === current ? 'step' : undefined} class={{ changed: isChanged }}>
-      {#if isLeftOut || hasNoEffect}<StateGlyph shape="ring" tone="muted" />{:else if step.isFreeze}<StateGlyph
-          shape="snow"
-          tone="frozen"
-        />{:else}<StateGlyph {...glyphs[step.kind]} />{/if}
+      {#if isLeftOut || hasNoEffect}
+        <StateGlyph shape="ring" tone="muted" />
+      {:else if step.isFreeze}
+        <StateGlyph shape="snow" tone="frozen" />
+      {:else}
+        <StateGlyph {...glyphs[step.kind]} />
+      {/if}
       <span class="what">
         {#if onseek}
           <button
@@ -82,7 +85,9 @@
           >
             {#if isLeftOut}<del>{text}</del>{:else}{text}{/if}
           </button>
-        {:else}{text}{/if}
+        {:else}
+          {text}
+        {/if}
         {#if note}<small class={{ missed: state === 'impossible' }}>{note}</small>{/if}
       </span>
       {#if isChanged}
@@ -109,14 +114,11 @@
               Skip
             </Button>
             <Menu items={listChanges(step)}>
-              {#snippet trigger({ props })}<Button
-                  size="small"
-                  {...props}
-                  aria-label="Change: {text}"
-                  tip="Change this step"
-                >
+              {#snippet trigger({ props })}
+                <Button size="small" {...props} aria-label="Change: {text}" tip="Change this step">
                   <Pencil size={12} />
-                </Button>{/snippet}
+                </Button>
+              {/snippet}
             </Menu>
           </span>
         {/if}

@@ -146,23 +146,27 @@
 <DrillLayout testId="verdict">
   {#snippet top()}
     <ResultCard
-      card={isSimulating
-        ? pendingCard
-        : card
-          ? withoutTimelineTables(card, timeline)
-          : { headline: 'This run has no result.', tone: 'muted', cause: null, tables: [] }}
+      card={
+        isSimulating
+          ? pendingCard
+          : card
+            ? withoutTimelineTables(card, timeline)
+            : { headline: 'This run has no result.', tone: 'muted', cause: null, tables: [] }
+      }
     >
       {#snippet actions()}
-        {#if lossFix}<Button size="small" disabled={whatIf?.isBusy} onclick={() => whatIf?.onsuggestion(lossFix)}>
+        {#if lossFix}
+          <Button size="small" disabled={whatIf?.isBusy} onclick={() => whatIf?.onsuggestion(lossFix)}>
             Show the fix
-          </Button>{/if}
+          </Button>
+        {/if}
         <Button look="link" size="small" aria-expanded={showsDetails} onclick={() => void toggleDetails()}>
           All figures
         </Button>
       {/snippet}
-      {#if run.verdict?.questions.some(({ predicted }) => predicted !== null)}<Predictions
-          questions={run.verdict.questions}
-        />{/if}
+      {#if run.verdict?.questions.some(({ predicted }) => predicted !== null)}
+        <Predictions questions={run.verdict.questions} />
+      {/if}
       {@render note?.()}
     </ResultCard>
     {#if run.verdict?.incident}<IncidentReport report={run.verdict.incident} onseek={seek} />{/if}
@@ -194,7 +198,9 @@
   {/snippet}
   {#snippet side()}
     <StepsPanel>
-      {#snippet actions()}{#if onedit}<Button look="link" size="small" onclick={onedit}>Edit</Button>{/if}{/snippet}
+      {#snippet actions()}
+        {#if onedit}<Button look="link" size="small" onclick={onedit}>Edit</Button>{/if}
+      {/snippet}
       <PrefixNote owned={run.owned} />
       <RunSteps
         steps={run.steps}
@@ -202,9 +208,9 @@
         {atMs}
         {changed}
         onseek={seek}
-        onwhatif={whatIf?.engines.includes('simulation')
-          ? (change) => void whatIf.onchange(change, 'simulation')
-          : undefined}
+        onwhatif={
+          whatIf?.engines.includes('simulation') ? (change) => void whatIf.onchange(change, 'simulation') : undefined
+        }
       />
     </StepsPanel>
     {#if whatIf}<WhatIfList source={run.source} offer={whatIf} />{/if}

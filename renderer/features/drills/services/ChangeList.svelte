@@ -58,7 +58,9 @@
     <Menu items={subjects.map((each) => ({ kind: 'action', label: each.service.name, run: () => run(each) }))}>
       {#snippet trigger({ props })}<Button {...props} {...look && { look }}>{label}</Button>{/snippet}
     </Menu>
-  {:else}<Button {...look && { look }} onclick={() => subjects.forEach(run)}>{label}</Button>{/if}
+  {:else}
+    <Button {...look && { look }} onclick={() => subjects.forEach(run)}>{label}</Button>
+  {/if}
 {/snippet}
 
 <div class="changes">
@@ -78,7 +80,9 @@
                 Use {#each settings as line, at (at)}<code class="mono">{line}</code>{/each}
               </p>
             {/if}
-            {#if advice}<p class="advice"><Sentence text={advice} /></p>{/if}
+            {#if advice}
+              <p class="advice"><Sentence text={advice} /></p>
+            {/if}
           </div>
           <div class="actions">
             {#if unchecking}
@@ -90,12 +94,14 @@
                 isOffered && !action ? undefined : 'quiet',
               )}
             {/if}
-            {#if action}{@render choice(
+            {#if action}
+              {@render choice(
                 change,
                 labelAction(action, subjects.length > 1),
                 open,
                 code.length > 0 ? 'quiet' : undefined,
-              )}{/if}
+              )}
+            {/if}
             {#if code.length > 0}
               <Button aria-expanded={isExpanded} onclick={() => expanded.delete(key) || expanded.add(key)}>
                 {isExpanded ? 'Hide the fix' : 'Show the fix'}

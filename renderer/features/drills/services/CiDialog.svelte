@@ -32,7 +32,9 @@
       {/if}
       {#if file === null}
         <li>If your services need existing topics, add <code>--file highwater.yaml</code> with a project file.</li>
-      {:else}<li>Run it in the folder of <code>{file}</code>.</li>{/if}
+      {:else}
+        <li>Run it in the folder of <code>{file}</code>.</li>
+      {/if}
       {#if untested.length > 0}
         <li>It leaves out {formatList(untested)}, which this drill did not test.</li>
       {/if}

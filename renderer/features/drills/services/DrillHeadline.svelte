@@ -14,7 +14,9 @@
   <p class="title" aria-live="polite"><Sentence text={title} /></p>
   <p class="detail">
     <Sentence text={detail} />
-    {#if note}<span class="note"><Sentence text={note} /></span>{/if}
+    {#if note}
+      <span class="note"><Sentence text={note} /></span>
+    {/if}
   </p>
 </section>
 

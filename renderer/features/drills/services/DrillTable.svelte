@@ -39,7 +39,9 @@
       <tr>
         <td class="corner"></td>
         <td class="verdicts"></td>
-        {#each columns as { kind, title, detail } (kind)}<th scope="col">{title} <small>{detail}</small></th>{/each}
+        {#each columns as { kind, title, detail } (kind)}
+          <th scope="col">{title} <small>{detail}</small></th>
+        {/each}
       </tr>
     </thead>
     <tbody>

@@ -29,7 +29,8 @@
 {#snippet empty()}{/snippet}
 
 <div class="panel-surface list">
-  {#if list.kind === 'counted'}<CountedRecords runIds={list.runIds} count={list.count} {onclose} />
+  {#if list.kind === 'counted'}
+    <CountedRecords runIds={list.runIds} count={list.count} {onclose} />
   {:else}
     <section aria-label="Inputs without a result" {@attach (element) => element.scrollIntoView({ block: 'nearest' })}>
       <PanelHead title="{plural(list.count, 'input')} without a result" edge={false}>

@@ -82,9 +82,7 @@
     </Button>
   {/if}
 {/if}
-{#if isConfirming}<StartDialog
-    {repeats}
-    onstarted={showStarted}
-    onclose={() => router.setQuery({ start: null })}
-  />{/if}
+{#if isConfirming}
+  <StartDialog {repeats} onstarted={showStarted} onclose={() => router.setQuery({ start: null })} />
+{/if}
 {#if compared}<CiDialog drill={compared.drill} bind:open={isCiOpen} />{/if}

@@ -48,7 +48,9 @@
     {#if compared.drill.services.length > 0}<DrillTable {compared} {listKey} ontoggle={toggleList} />{/if}
     {#if list}
       {#key listKey}<RecordList {list} onclose={() => toggleList(listKey)} />{/key}
-    {:else if changes.length > 0}<ChangeList {changes} onlist={toggleList} onuncheck={leaveUnchecked} />{/if}
+    {:else if changes.length > 0}
+      <ChangeList {changes} onlist={toggleList} onuncheck={leaveUnchecked} />
+    {/if}
   {:else if isUndrilled}
     <DrillHeadline headline={describeUndrilled(preview, isStopped)} />
     {#if plan.refusal && !isStopped}<RefusalBox refusal={plan.refusal} />{/if}
@@ -58,13 +60,15 @@
       <div class="panel-surface vacant">
         <EmptyState title="No service uses this cluster yet">
           Start your services with this cluster’s address. Each appears here as soon as it reads or writes.
-          {#snippet actions()}<Button onclick={() => (screen.connectClientOpen = true)}>
-              Connect a client
-            </Button>{/snippet}
+          {#snippet actions()}
+            <Button onclick={() => (screen.connectClientOpen = true)}>Connect a client</Button>
+          {/snippet}
         </EmptyState>
       </div>
     {/if}
-  {:else if request.refusal === null}<EmptyState title="Loading the last drill…" />{/if}
+  {:else if request.refusal === null}
+    <EmptyState title="Loading the last drill…" />
+  {/if}
   {#if !isRunning}<SetupLinks {isStopped} />{/if}
 </div>
 

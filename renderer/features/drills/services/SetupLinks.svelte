@@ -40,14 +40,16 @@
   </Button>
   <span aria-hidden="true">·</span>
   <Menu {items} align="start">
-    {#snippet trigger({ props })}<Button
+    {#snippet trigger({ props })}
+      <Button
         {...props}
         look="link"
         disabled={isStopped || topics.length === 0}
         tip={tip ?? (topics.length === 0 ? 'This cluster has no topic yet' : undefined)}
       >
         Find what breaks a topic
-      </Button>{/snippet}
+      </Button>
+    {/snippet}
   </Menu>
   <span aria-hidden="true">·</span>
   <Button look="link" disabled={isStopped} {tip} onclick={() => router.go('check', [], { tab: 'what-if' })}>

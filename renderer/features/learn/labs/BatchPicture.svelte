@@ -104,10 +104,15 @@
           {/each}
         </dl>
       </div>
-      {#if refusal}<RefusalBox {refusal} />{:else}
+      {#if refusal}
+        <RefusalBox {refusal} />
+      {:else}
         <BatchTimeline {run} {spanMs} nowMs={isPlaying ? progress * spanMs : Infinity} />
-        {#if run?.dropped}<BatchLog {run} dropped={run.dropped} isHidden={isPlaying} />
-        {:else if run && compresses}<BatchBytes {run} {spanBytes} />{/if}
+        {#if run?.dropped}
+          <BatchLog {run} dropped={run.dropped} isHidden={isPlaying} />
+        {:else if run && compresses}
+          <BatchBytes {run} {spanBytes} />
+        {/if}
         <p aria-live="polite">{run ? describeRun(run) : isHeld ? 'Waiting for the measurement…' : 'Simulating…'}</p>
       {/if}
     </div>
@@ -117,7 +122,9 @@
     <span><i class="batch"></i>batch filling</span>
     <span><i class="batch held"></i>batch held back</span>
     <span><i class="flight"></i>in flight until acknowledged</span>
-    {#if losesResponse}<span><i class="flight lost"></i>no response</span>{/if}
+    {#if losesResponse}
+      <span><i class="flight lost"></i>no response</span>
+    {/if}
   </footer>
 </section>
 

@@ -95,8 +95,11 @@
               <g class={['flight', { lost: !attempt.isAcknowledged && attempt.endMs <= nowMs }]}>
                 <path d="M{x(attempt.sentMs)} {trackY}H{x(Math.min(attempt.endMs, nowMs))}" />
                 {#if attempt.endMs <= nowMs}
-                  {#if attempt.isAcknowledged}<circle cx={x(attempt.endMs)} cy={trackY} r="2.5" />
-                  {:else}<path d="M{x(attempt.endMs) - 4} {trackY - 4}l8 8m0 -8l-8 8" />{/if}
+                  {#if attempt.isAcknowledged}
+                    <circle cx={x(attempt.endMs)} cy={trackY} r="2.5" />
+                  {:else}
+                    <path d="M{x(attempt.endMs) - 4} {trackY - 4}l8 8m0 -8l-8 8" />
+                  {/if}
                 {/if}
               </g>
             {/if}

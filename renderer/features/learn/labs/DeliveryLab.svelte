@@ -117,7 +117,9 @@
 
 {#snippet rows(variants: readonly DeliveryLabClient[], what: string)}
   <tbody>
-    <tr class="part"><th scope="rowgroup" colspan={deliveryFaults.length + 1}>{what}</th></tr>
+    <tr class="part">
+      <th scope="rowgroup" colspan={deliveryFaults.length + 1}>{what}</th>
+    </tr>
     {#each variants as variant (variant.client)}
       <tr>
         <th scope="row">{variant.title}<span>{variant.hint}</span></th>
@@ -140,7 +142,9 @@
                 </strong>
                 <LedgerBar {ledger} />
               </button>
-            {:else}<span class="none">{describeMissingResult(fault)}</span>{/if}
+            {:else}
+              <span class="none">{describeMissingResult(fault)}</span>
+            {/if}
           </td>
         {/each}
       </tr>
@@ -151,7 +155,9 @@
 {#snippet matrix()}
   <div class="scroll">
     <table class="plain-table">
-      <caption class="visually-hidden">Record outcomes by client configuration and fault</caption>
+      <caption class="visually-hidden">
+        Record outcomes by client configuration and fault
+      </caption>
       <thead>
         <tr>
           <td></td>
@@ -183,22 +189,28 @@
   {#if runs.value?.every(({ runId }) => runId !== chosenRun?.runId)}
     <EmptyState title="This run is no longer kept">Run the fault again to see its records.</EmptyState>
   {:else if chosenRun && chosenClientConfig && chosenFault}
-    {#key chosenRun.runId}<LedgerView
+    {#key chosenRun.runId}
+      <LedgerView
         runId={chosenRun.runId}
         client={chosenClientConfig.client}
         title="{chosenClientConfig.title}, {chosenFault.title.toLowerCase()}"
-      />{/key}
+      />
+    {/key}
   {/if}
 {/snippet}
 
 <LabFrame current="delivery" about="every client gets the same records and the same real fault" {actions}>
   {#if queue.refusal}<RefusalBox refusal={queue.refusal} />{/if}
   <p class="said" role="status">
-    {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
+    {#if activeRun}
+      <b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
       {activeRun.narration}
       {#if queue.waiting.length > 0}The remaining faults run as long as this cluster stays open in this window.{/if}
-    {:else if cellParts[0] === ''}Run a fault, then select a cell to see its records.
-    {:else}{chosenFault?.description ?? ''}{/if}
+    {:else if cellParts[0] === ''}
+      Run a fault, then select a cell to see its records.
+    {:else}
+      {chosenFault?.description ?? ''}
+    {/if}
   </p>
   <SplitPane
     direction="below"

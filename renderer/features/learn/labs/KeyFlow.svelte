@@ -89,7 +89,9 @@
           <button type="button" class="truncate" data-tip="Show where {key} goes" onclick={() => onkey(key)}>
             {key}
           </button>
-        {:else}<span class="truncate">{node.key ?? (diagram.keys.length === 1 ? 'all keys' : 'all others')}</span>{/if}
+        {:else}
+          <span class="truncate">{node.key ?? (diagram.keys.length === 1 ? 'all keys' : 'all others')}</span>
+        {/if}
         <b>{formatPercent(node.share)}</b>
       </li>
     {/each}
@@ -108,19 +110,25 @@
         }}
         data-tip={tipOf(row)}
       >
-        <span class="number"><span class="visually-hidden">Partition </span>{row.partition}</span>
+        <span class="number"><span class="visually-hidden">Partition</span>{row.partition}</span>
         <span class="bar" aria-hidden="true">
-          {#each partsOf(row) as part (part.key)}<i
+          {#each partsOf(row) as part (part.key)}
+            <i
               class={{ others: part.key === null }}
               style:width="{part.percent}%"
               style:background={colours.get(part.key)}
-            ></i>{/each}
+            ></i>
+          {/each}
           <em style:left="{100 / load.rows.length / most}%"></em>
         </span>
         <span class="figure">{formatRate(row.perSecond)}/s</span>
-        {#if isLive}<span class={['figure lag', { waits: (row.lag ?? 0) > row.perSecond * 2 }]}>
-            <span class="visually-hidden">lag </span>{formatCount(row.lag)}
-          </span>{:else}<span class="figure bytes">{formatByteRate(row.perSecond * recordBytes)}</span>{/if}
+        {#if isLive}
+          <span class={['figure lag', { waits: (row.lag ?? 0) > row.perSecond * 2 }]}>
+            <span class="visually-hidden">lag</span>{formatCount(row.lag)}
+          </span>
+        {:else}
+          <span class="figure bytes">{formatByteRate(row.perSecond * recordBytes)}</span>
+        {/if}
       </li>
     {/each}
   </ol>
@@ -137,9 +145,13 @@
         <span class="name">{block.name}</span>
         <strong>{block.busyShare === null ? 'no limit' : formatPercent(busyShare)}</strong>
         <span class="note">
-          {#if block.lag !== null}lag {formatCount(block.lag)}{:else if busyShare > 1}{formatRate(
-              block.perSecond * (1 - 1 / busyShare),
-            )}/s overload{:else}keeping up{/if}
+          {#if block.lag !== null}
+            lag {formatCount(block.lag)}
+          {:else if busyShare > 1}
+            {formatRate(block.perSecond * (1 - 1 / busyShare))}/s overload
+          {:else}
+            keeping up
+          {/if}
         </span>
       </li>
     {/each}

@@ -15,7 +15,9 @@
         <span class={{ superseded: isSuperseded, tombstone: isTombstone }}>
           {isTombstone ? 'tombstone' : isSuperseded ? 'old value' : 'value'} at {offset}
         </span>
-      {:else}No record is left, so a new consumer never sees this key.{/each}
+      {:else}
+        No record is left, so a new consumer never sees this key.
+      {/each}
     </dd>
   {/each}
 </dl>

@@ -29,17 +29,20 @@
 
 <div class="lookup" role="group" aria-label="Key lookup">
   <Field label="Type a key" inline>
-    {#snippet control(props)}<input
+    {#snippet control(props)}
+      <input
         {...props}
         class="mono"
         value={key}
         placeholder="shoes"
         spellcheck="false"
         oninput={(event) => router.setQuery({ key: event.currentTarget.value })}
-      />{/snippet}
+      />
+    {/snippet}
   </Field>
   <output>
-    {#if key === ''}<span class="quiet">shows its hash, partition and assigned consumer</span>
+    {#if key === ''}
+      <span class="quiet">shows its hash, partition and assigned consumer</span>
     {:else}
       <span
         class="mono"

@@ -173,8 +173,8 @@
       {#each run.changes as change (change.atMs)}
         <li>
           <b>{formatDuration(change.atMs)}</b>
-          {plural(change.layout.partitions, 'partition')}, {plural(change.layout.members, 'consumer')}, {change.layout
-            .keying.kind === 'composite'
+          {plural(change.layout.partitions, 'partition')}, {plural(change.layout.members, 'consumer')},
+          {change.layout.keying.kind === 'composite'
             ? `hot keys split into ${change.layout.keying.suffixes}`
             : change.layout.keying.kind === 'none'
               ? 'no key'
@@ -183,11 +183,13 @@
         </li>
       {/each}
     </ul>
-    {#if !setup.brokers}<ul class="brokers" aria-label="Brokers">
+    {#if !setup.brokers}
+      <ul class="brokers" aria-label="Brokers">
         {#each brokers as broker (broker.id)}
           <li>Broker {broker.id} <b>{formatPercent(broker.share)}</b> <span>{formatRate(broker.perSecond)}/s</span></li>
         {/each}
-      </ul>{/if}
+      </ul>
+    {/if}
   </section>
 </div>
 

@@ -16,7 +16,9 @@
   const { router } = getPage();
 </script>
 
-<ScreenHead title="Labs" {...actions ? { actions } : {}}>{#snippet facts()}<span>{about}</span>{/snippet}</ScreenHead>
+<ScreenHead title="Labs" {...actions ? { actions } : {}}>
+  {#snippet facts()}<span>{about}</span>{/snippet}
+</ScreenHead>
 <PageBody>
   <Tabs
     label="Labs"

@@ -118,7 +118,9 @@
 
 <section aria-label="Records">
   <PanelHead {title}>
-    {#snippet facts()}{#if ledger}<output>{formatDeliveryOutcomes(ledger)}</output>{/if}{/snippet}
+    {#snippet facts()}
+      {#if ledger}<output>{formatDeliveryOutcomes(ledger)}</output>{/if}
+    {/snippet}
     {#snippet actions()}
       {#if ledger}
         <Segmented
@@ -137,7 +139,9 @@
     {/snippet}
   </PanelHead>
   {#if run.refusal}<RefusalBox refusal={run.refusal} />{/if}
-  {#if pictures.length > 0}<div class="picture"><ConsumerView {pictures} /></div>{/if}
+  {#if pictures.length > 0}
+    <div class="picture"><ConsumerView {pictures} /></div>
+  {/if}
   <DataTable
     label="Records with this outcome"
     rows={records}

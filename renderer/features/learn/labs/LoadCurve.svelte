@@ -45,14 +45,20 @@
   </svg>
   <figcaption>
     Half of all records are in {plural(halfLoadPartitions.count, 'partition')} of {ranked.length}. Dashed: an even
-    share; the busiest has
-    {formatPercent(maxShare)}.
+    share; the busiest has {formatPercent(maxShare)}.
   </figcaption>
 </figure>
 <details>
   <summary>As a table</summary>
   <table class="plain-table" aria-label={label}>
-    <thead><tr><th>Partition</th><th>Share</th><th>Cumulative share</th><th>Even share</th></tr></thead>
+    <thead>
+      <tr>
+        <th>Partition</th>
+        <th>Share</th>
+        <th>Cumulative share</th>
+        <th>Even share</th>
+      </tr>
+    </thead>
     <tbody>
       {#each ranked as { partition, share, cumulative }, rank (partition)}
         <tr>

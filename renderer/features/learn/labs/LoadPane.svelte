@@ -83,10 +83,12 @@
   {#if brokers.length > 0}<p>{describeBrokerLoad(setup, brokers)}</p>{/if}
   {#if brokers.length === 0 || maxConsumerUtilisation > 1}<p>{describeConsumerLoad(setup, load)}</p>{/if}
   {#if price}<p class="price">{price}</p>{/if}
-  {#if cheaper}<p class="price">
+  {#if cheaper}
+    <p class="price">
       {cheaper.sentence}
       <Button size="small" onclick={cheaper.use}>Show it</Button>
-    </p>{/if}
+    </p>
+  {/if}
 </section>
 
 <style>

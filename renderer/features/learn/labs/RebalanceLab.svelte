@@ -91,12 +91,9 @@
 {/snippet}
 
 {#snippet actions()}
-  {#if lastRun.value && !activeRun}<Button
-      look="quiet"
-      onclick={() => router.go('drills', ['runs', lastRun.value?.runId ?? ''])}
-    >
-      Replay
-    </Button>{/if}
+  {#if lastRun.value && !activeRun}
+    <Button look="quiet" onclick={() => router.go('drills', ['runs', lastRun.value?.runId ?? ''])}>Replay</Button>
+  {/if}
   {#if isLabRunning}
     <Button onclick={() => void cluster.bridge.request('drill.abort', {})}>Stop</Button>
   {:else}
@@ -119,8 +116,11 @@
       onchange={(name) => router.setQuery({ event: name })}
     />
     <p role="status">
-      {#if activeRun}<b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b>
-        {activeRun.narration}{:else}{event?.description}{/if}
+      {#if activeRun}
+        <b>{runStateLabels[activeRun.state]}, {(activeRun.elapsedMs / 1000).toFixed(0)} s.</b> {activeRun.narration}
+      {:else}
+        {event?.description}
+      {/if}
     </p>
   </Toolbar>
   {#if refusal}<RefusalBox {refusal} />{/if}
@@ -135,10 +135,12 @@
         handover takes a second step.
       </p>
       {#if timeouts !== null}<p class="note">{timeouts}</p>{/if}
-    {:else if liveRun}<EmptyState title="Starting the groups" />
+    {:else if liveRun}
+      <EmptyState title="Starting the groups" />
     {:else if lastRun.value?.state === 'aborted'}
       <EmptyState title="The last run was stopped">Run it to the end to compare the protocols.</EmptyState>
-    {:else if lastRun.value}<EmptyState title="The last run did not record its partitions">
+    {:else if lastRun.value}
+      <EmptyState title="The last run did not record its partitions">
         Run it again to compare the three protocols.
       </EmptyState>
     {:else}

@@ -77,9 +77,8 @@
 
 <header>
   <Button look="primary" onclick={() => void act({ kind: 'write' })}>
-    Write {scenario === 'compaction'
-      ? `${storageLab.updatesPerWrite} updates`
-      : `${storageLab.recordsPerWrite} records`}
+    Write
+    {scenario === 'compaction' ? `${storageLab.updatesPerWrite} updates` : `${storageLab.recordsPerWrite} records`}
   </Button>
   {#if scenario === 'compaction'}
     <Button
@@ -104,7 +103,9 @@
   {#if scenario === 'segments'}<Button disabled={!view} onclick={findSomeTime}>Find a time</Button>{/if}
   <LookupField lookup={focus.lookup} onlookup={find} />
 </header>
-{#if refusal}<div class="note"><RefusalBox {refusal} /></div>{/if}
+{#if refusal}
+  <div class="note"><RefusalBox {refusal} /></div>
+{/if}
 {#if view?.picture.detail}
   {const detail = $derived(view.picture.detail)}
   <p class="note" aria-live="polite">{describeStorage(scenario, view)}</p>

@@ -52,12 +52,14 @@
   {#if kind === 'hot'}
     <div class="hot">
       <Field label="Share, %" inline error={parseHotKeys(hotKeys).problem}>
-        {#snippet control(props)}<input
+        {#snippet control(props)}
+          <input
             {...props}
             value={hotKeys}
             spellcheck="false"
             oninput={(event) => router.setQuery({ hot: event.currentTarget.value })}
-          />{/snippet}
+          />
+        {/snippet}
       </Field>
     </div>
   {:else if kind === 'zipf'}
@@ -92,19 +94,24 @@
     <Field
       label="Keys"
       hint="one per line, or CSV with a count; you can drop a file here"
-      error={list.leftOut > 0
-        ? `only the first ${formatCount(keyListLengthMax)} different keys count; ${formatCount(list.leftOut)} are left out`
-        : list.uncounted > 0
-          ? `${plural(list.uncounted, 'line')} without a readable number: counted as 1`
-          : null}
+      error={
+        list.leftOut > 0
+          ? `only the first ${formatCount(keyListLengthMax)} different keys count; ${formatCount(list.leftOut)} are left out`
+          : list.uncounted > 0
+            ? `${plural(list.uncounted, 'line')} without a readable number: counted as 1`
+            : null
+      }
     >
-      {#snippet control(props)}<textarea
+      {#snippet control(props)}
+        <textarea
           {...props}
           rows="4"
           class="mono"
           spellcheck="false"
           placeholder={'shoes,1200\ngames,800\ncustomer-17'}
-          bind:value={kept.keyList}></textarea>{/snippet}
+          bind:value={kept.keyList}
+        ></textarea>
+      {/snippet}
     </Field>
     <p class="caption">{plural(list.keys.length, 'key')} in {plural(list.lines, 'line')}</p>
   </div>

@@ -22,17 +22,19 @@
 
 {#if topics.length > 0}
   <Field label="Copy from" inline>
-    {#snippet control(props)}<select
+    {#snippet control(props)}
+      <select
         {...props}
         value={chosen}
         data-tip="Copies the partition count of a topic in this cluster, and the number of members that read it in its largest group"
         onchange={(event) => choose(event.currentTarget.value)}
       >
         <option value="">no topic</option>
-        {#each topics as { topic, partitionCount } (topic)}<option value={topic}>
-            {topic} ({partitionCount})
-          </option>{/each}
-      </select>{/snippet}
+        {#each topics as { topic, partitionCount } (topic)}
+          <option value={topic}>{topic} ({partitionCount})</option>
+        {/each}
+      </select>
+    {/snippet}
   </Field>
 {/if}
 

@@ -41,8 +41,7 @@
 {#snippet topicFix()}
   <div class={['topic', { first: isTopicFirst }]}>
     <p>
-      The topic {code && !isTopicFirst ? 'also needs' : 'needs'}
-      {topicNeed}, or it can lose records with any producer.
+      The topic {code && !isTopicFirst ? 'also needs' : 'needs'} {topicNeed}, or it can lose records with any producer.
     </p>
     <TopicFix topics={[topic]} isPrimary={producer.fix === null || isTopicFirst} label="Fix the topic…" />
   </div>
@@ -50,11 +49,9 @@
 
 <Step number={2} label="Fix" {title}>
   {#snippet action()}
-    {#if code}<CopyButton
-        look={producer.fix && !isTopicFirst ? 'primary' : 'plain'}
-        label="Copy"
-        text={code.copyText}
-      />{/if}
+    {#if code}
+      <CopyButton look={producer.fix && !isTopicFirst ? 'primary' : 'plain'} label="Copy" text={code.copyText} />
+    {/if}
   {/snippet}
   {#if isTopicFirst}{@render topicFix()}{/if}
   {#if fix && code}
@@ -63,16 +60,19 @@
         aria-label="Library"
         value={code.title}
         onchange={(event) =>
-          clusterPreferences.set('fixLibraries', { ...titles, [nameWriter(producer)]: event.currentTarget.value })}
+          clusterPreferences.set('fixLibraries', { ...titles, [nameWriter(producer)]: event.currentTarget.value })
+        }
       >
         {#each fix.codes as each (each.title)}<option>{each.title}</option>{/each}
       </select>
     {/if}
     <SettingDiff lines={code.lines} />
     <p>{fix.effect}</p>
-    {#if producer.acks !== -1}<p class="note">
+    {#if producer.acks !== -1}
+      <p class="note">
         To outlast a failure, keep {nameTimeout(producer)} at {adviseTimeoutSeconds(loss?.cost)} s or more.
-      </p>{/if}
+      </p>
+    {/if}
   {:else if verdict.upgrade !== undefined}
     <p>Use {verdict.upgrade} or later. Some earlier releases can lose acknowledged records with idempotence.</p>
   {:else if !verdict.needsTopicFix}
@@ -83,14 +83,14 @@
   {#snippet footer()}
     {#if hasReturned && loss?.fixed && producer.fix === null}
       <span class="returned">
-        ✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''} at {formatTime(
-          loss.fixed.firstSeenMs,
-        )}.
+        ✓ The producer returned with acks=all{producer.isIdempotent ? ' and idempotence' : ''} at
+        {formatTime(loss.fixed.firstSeenMs)}.
       </span>
-    {:else if hasReturned}The producer returned with a part of the fix.
-    {:else if code}Restart the producer with this change{producer.service === undefined
-        ? ' and the same client id'
-        : ''}.{/if}
+    {:else if hasReturned}
+      The producer returned with a part of the fix.
+    {:else if code}
+      Restart the producer with this change{producer.service === undefined ? ' and the same client id' : ''}.
+    {/if}
   {/snippet}
 </Step>
 

@@ -52,35 +52,37 @@
         ? 'The loss is unknown'
         : `${capitalize(formatInterval(lost.bounds, formatRecords, formatCount))} lost`}
     </strong>
-    {#if lost.cause?.kind === 'unreplicated'}<LossPicture
-        replicas={producer.replicas ?? 1}
-        lost={lost.bounds.least || Infinity}
-      />{/if}
-    <p>
-      {capitalize(failure)}. {explainCaseLoss(loss)}
-    </p>
+    {#if lost.cause?.kind === 'unreplicated'}
+      <LossPicture replicas={producer.replicas ?? 1} lost={lost.bounds.least || Infinity} />
+    {/if}
+    <p>{capitalize(failure)}. {explainCaseLoss(loss)}</p>
     {#snippet footer()}<time>{formatDateTimeWithoutMillis(startWallMs)}</time>{/snippet}
   </Step>
 {:else}
   <Step number={1} label="Loss" title="What can happen">
     {#snippet action()}<Chip>simulated</Chip>{/snippet}
-    {#if simulation.refusal}<RefusalBox refusal={simulation.refusal} />
-    {:else if simulated === undefined}<strong role="status">Simulating…</strong>
-    {:else if producer.verdict.outcome === 'unknown'}<strong>{producer.verdict.label}</strong>
-    {:else if simulated.lost > 0}<strong class="lost">{formatRecords(simulated.lost)} lost</strong>
-    {:else if simulated.duplicated > 0 && producer.verdict.outcome !== 'loses'}<strong class="duplicated">
-        {formatRecords(simulated.duplicated)} duplicated
-      </strong>
-    {:else}<strong>None lost in this run</strong>{/if}
+    {#if simulation.refusal}
+      <RefusalBox refusal={simulation.refusal} />
+    {:else if simulated === undefined}
+      <strong role="status">Simulating…</strong>
+    {:else if producer.verdict.outcome === 'unknown'}
+      <strong>{producer.verdict.label}</strong>
+    {:else if simulated.lost > 0}
+      <strong class="lost">{formatRecords(simulated.lost)} lost</strong>
+    {:else if simulated.duplicated > 0 && producer.verdict.outcome !== 'loses'}
+      <strong class="duplicated">{formatRecords(simulated.duplicated)} duplicated</strong>
+    {:else}
+      <strong>None lost in this run</strong>
+    {/if}
     <LossPicture
       replicas={producer.replicas ?? 1}
       lost={simulated?.lost || (producer.verdict.outcome === 'loses' ? Infinity : 0)}
     />
     <p>{producer.verdict.reason}</p>
     {#snippet footer()}
-      {#if simulated}<a href={router.href('drills', ['what-if'], { drill, seed: String(simulation.seed) })}>
-          Watch the simulation
-        </a>{/if}
+      {#if simulated}
+        <a href={router.href('drills', ['what-if'], { drill, seed: String(simulation.seed) })}>Watch the simulation</a>
+      {/if}
     {/snippet}
   </Step>
 {/if}

@@ -37,9 +37,13 @@
               <input type="radio" name="producer" checked={row === selected} onclick={() => onselect(row)} />
               <span>
                 {formatWriter(row.producer)}
-                {#if runCount > 1}<small>{runCount} short runs</small>{:else if !isConnected}<small>
+                {#if runCount > 1}
+                  <small>{runCount} short runs</small>
+                {:else if !isConnected}
+                  <small>
                     {row.producer.hasExited ? 'exited' : 'disconnected'}
-                  </small>{/if}
+                  </small>
+                {/if}
               </span>
             </label>
           </th>

@@ -56,9 +56,12 @@
 </script>
 
 <section>
-  {#if request.refusal}<RefusalBox refusal={request.refusal} />
-  {:else if run === null}<EmptyState title="Loading the result…" />
-  {:else if shown === undefined}<EmptyState title="No service kept waiting for a replaced leader in this run" />
+  {#if request.refusal}
+    <RefusalBox refusal={request.refusal} />
+  {:else if run === null}
+    <EmptyState title="Loading the result…" />
+  {:else if shown === undefined}
+    <EmptyState title="No service kept waiting for a replaced leader in this run" />
   {:else}
     {const { service, activity, clientIds, library, waitedMs, isLong, oldLeaderId, advice } = $derived(shown)}
     {const lines = $derived(advice.kind === 'settings' ? formatSettings(advice.settings) : [])}
@@ -78,8 +81,8 @@
         {#snippet action()}<a href={router.href('drills', ['runs', runId])}>Replay</a>{/snippet}
         <Figure value={formatPause(waitedMs)} tone={isLong ? 'degraded' : undefined} />
         <p>
-          {run.title.replace(/, repeated$/, '')}. Other brokers took over from broker {oldLeaderId}, but the {client} did
-          not reach them for most of that time.
+          {run.title.replace(/, repeated$/, '')}. Other brokers took over from broker {oldLeaderId}, but the
+          {client} did not reach them for most of that time.
         </p>
       </Step>
       <Step
@@ -88,29 +91,35 @@
         title={['No setting is advised', 'Change one setting', 'Change two settings'][lines.length] ?? ''}
       >
         {#snippet action()}
-          {#if lines.length > 0}<CopyButton look="primary" label="Copy" text={lines.join('\n')} />
+          {#if lines.length > 0}
+            <CopyButton look="primary" label="Copy" text={lines.join('\n')} />
           {:else if advice.kind === 'none' && advice.needsSafeProducer}
             <a href={router.href('producers', [], { producer: shown.client })}>Show the producer’s fix</a>
           {/if}
         {/snippet}
         {#if advice.kind === 'settings'}
           <p>
-            This applies to its {library}
-            {client}{clientIds.length === 1 ? `, which has the client id “${clientIds[0]}”` : 's'}.
+            This applies to its {library} {client}{clientIds.length === 1
+              ? `, which has the client id “${clientIds[0]}”`
+              : 's'}.
           </p>
           <SettingDiff lines={lines.map((text) => ({ change: 'add', text }))} />
           <p>{advice.effect}</p>
           <p><b>The price.</b> {advice.price}</p>
-        {:else}<p>{advice.reason}</p>{/if}
+        {:else}
+          <p>{advice.reason}</p>
+        {/if}
         {#snippet footer()}
           {#if advice.kind === 'settings'}
             Restart the {client} with this change.
-            {#if !advice.isVisible}<Switch
+            {#if !advice.isVisible}
+              <Switch
                 label="I have applied it"
                 tip="The brokers cannot see this setting"
                 checked={appliedKeys.has(keyOf(shown))}
                 onchange={(isApplied) => (isApplied ? appliedKeys.add(keyOf(shown)) : appliedKeys.delete(keyOf(shown)))}
-              />{/if}
+              />
+            {/if}
           {/if}
         {/snippet}
       </Step>
@@ -118,15 +127,20 @@
         {#snippet action()}
           {#if recipe}<Button onclick={() => (isConfirming = true)}>Repeat that failure…</Button>{/if}
         {/snippet}
-        {#if recipe === null}<p>Only a kill, stop, freeze or cut of one leader can be repeated from here.</p>
+        {#if recipe === null}
+          <p>Only a kill, stop, freeze or cut of one leader can be repeated from here.</p>
         {:else}
           <p>Keep your services running, and repeat the failure. The new run compares both for each service.</p>
-          {#if lines.length > 0 && findRepairMs(recipe.failures) < provingMsMin}<p>
+          {#if lines.length > 0 && findRepairMs(recipe.failures) < provingMsMin}
+            <p>
               This failure lasted only {formatDuration(findRepairMs(recipe.failures))}, so the change may make no
               visible difference. Cause one of 30 s before you apply it.
-            </p>{/if}
+            </p>
+          {/if}
         {/if}
-        {#if repeatedId}<p><a href={router.href('drills', ['runs', repeatedId])}>Open the last repetition</a></p>{/if}
+        {#if repeatedId}
+          <p><a href={router.href('drills', ['runs', repeatedId])}>Open the last repetition</a></p>
+        {/if}
       </Step>
     </Steps>
     <RepeatRunDialog {runId} {statedChanges} bind:open={isConfirming} />

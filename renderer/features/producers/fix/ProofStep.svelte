@@ -94,8 +94,10 @@
 
 <Step number={3} label="Proof" title={loss ? 'Prove it' : 'Compare'}>
   {#snippet action()}
-    {#if loss === null}<Chip>simulated</Chip>
-    {:else if loss.phase !== null}<Button onclick={stop}>
+    {#if loss === null}
+      <Chip>simulated</Chip>
+    {:else if loss.phase !== null}
+      <Button onclick={stop}>
         {loss.phase === 'failing' ? 'Stop and repair' : 'Stop waiting'}
       </Button>
     {:else if loss.recipe}
@@ -143,13 +145,15 @@
     </tbody>
   </table>
   <p role="status">{note}</p>
-  {#if repeated && repetition !== loss?.repetition}<p>
-      These figures are from {formatTime(repeated.startWallMs)}. A later attempt proved nothing. {loss?.repetition
-        ?.doubt}
-    </p>{/if}
-  {#if loss?.cost.isIdShared || repeated?.isIdShared}<p>
-      The counts include other producers with this name. Give each its own client id to distinguish them.
-    </p>{/if}
+  {#if repeated && repetition !== loss?.repetition}
+    <p>
+      These figures are from {formatTime(repeated.startWallMs)}. A later attempt proved nothing.
+      {loss?.repetition?.doubt}
+    </p>
+  {/if}
+  {#if loss?.cost.isIdShared || repeated?.isIdShared}
+    <p>The counts include other producers with this name. Give each its own client id to distinguish them.</p>
+  {/if}
   {#snippet footer()}
     <span>{loss ? 'Seen by the brokers' : ''}</span>
     <a href={router.href('topics', [producer.topic], { tab: searchTabId, producer: producer.key })}>

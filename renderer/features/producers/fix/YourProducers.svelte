@@ -34,19 +34,21 @@
 </script>
 
 <ObservedProducers {cases} {selected} {isOutdated} onselect={({ producer }) => choose(producer.key)} />
-{#if isLinked && linked === undefined}<p role="status">
-    The linked producer has not been observed recently, so another one is shown.
-  </p>{/if}
-{#if hasLaterLoss}<p role="status">
+{#if isLinked && linked === undefined}
+  <p role="status">The linked producer has not been observed recently, so another one is shown.</p>
+{/if}
+{#if hasLaterLoss}
+  <p role="status">
     This producer has lost records again since the failure that you came from. Its latest loss is shown.
-  </p>{/if}
-{#if drillLossCount > 1}<p role="status">
+  </p>
+{/if}
+{#if drillLossCount > 1}
+  <p role="status">
     The drill adds up the losses of {drillLossCount} failures. This page shows only the latest loss in this topic.
-  </p>{/if}
+  </p>
+{/if}
 {#if selected}
-  {#key `${selected.producer.topic} ${nameWriter(selected.producer)}`}<FixPath
-      shown={selected}
-      {isMeasuring}
-      {onchange}
-    />{/key}
+  {#key `${selected.producer.topic} ${nameWriter(selected.producer)}`}
+    <FixPath shown={selected} {isMeasuring} {onchange} />
+  {/key}
 {/if}

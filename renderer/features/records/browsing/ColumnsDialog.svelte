@@ -69,7 +69,9 @@
           </label>
         {/each}
       </div>
-    {:else}<p class="note">The loaded records have no fields or headers.</p>{/if}
+    {:else}
+      <p class="note">The loaded records have no fields or headers.</p>
+    {/if}
     <Field label="Another field" hint="for example value.items[0].sku" {error}>
       {#snippet control(props)}
         <input

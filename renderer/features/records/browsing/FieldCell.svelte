@@ -27,9 +27,9 @@
       <ColoredText text={excerptAtMatch(value.text, search) ?? value.text.slice(0, textLengthMax)} {search} />
     </bdi>
   </span>
-{:else if value?.kind === 'unknown'}<i data-tip="Too large for the list, or not decoded. Open the record.">
-    unknown
-  </i>{/if}
+{:else if value?.kind === 'unknown'}
+  <i data-tip="Too large for the list, or not decoded. Open the record.">unknown</i>
+{/if}
 
 <style>
   i {

@@ -17,15 +17,16 @@
   {#if isScanning}
     Scanning: {plural(feed.scanned, 'record')} so far. A partition’s keys appear once it is read to its end.
   {:else if isIncomplete}
-    Incomplete: {incompletePartitionCount > 0 ? plural(incompletePartitionCount, 'partition') : 'the topic'} not read to the
-    end, so those keys are not shown.
+    Incomplete: {incompletePartitionCount > 0 ? plural(incompletePartitionCount, 'partition') : 'the topic'} not read to
+    the end, so those keys are not shown.
     {feed.refusal?.message ?? ''}
   {:else}
     The latest committed value of each key, per partition. Deleted keys are hidden.
     {#if newer > 0}{plural(newer, 'later offset')} not included: new, or behind an open transaction.{/if}
   {/if}
   {#if feed.latest.isLimited}
-    The limit of {formatCount(retainedRecordsMax)} keys was reached, so others are missing. Add a filter or choose a partition.
+    The limit of {formatCount(retainedRecordsMax)} keys was reached, so others are missing. Add a filter or choose a
+    partition.
   {/if}
   {#if feed.latest.keyless > 0}Skipped {plural(feed.latest.keyless, 'record')} without a key.{/if}
 </p>

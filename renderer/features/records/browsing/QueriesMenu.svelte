@@ -77,7 +77,9 @@
 </script>
 
 <Menu heading="Saved and recent queries" {items}>
-  {#snippet trigger({ props })}<Button {...props} size="small"><Bookmark size={13} /> Queries</Button>{/snippet}
+  {#snippet trigger({ props })}
+    <Button {...props} size="small"><Bookmark size={13} /> Queries</Button>
+  {/snippet}
 </Menu>
 <Dialog
   bind:open={isSaving}
@@ -94,13 +96,9 @@
     }}
   >
     <Field label="Name">
-      {#snippet control(props)}<input
-          {...props}
-          type="text"
-          maxlength="64"
-          autocomplete="off"
-          bind:value={name}
-        />{/snippet}
+      {#snippet control(props)}
+        <input {...props} type="text" maxlength="64" autocomplete="off" bind:value={name} />
+      {/snippet}
     </Field>
   </DialogForm>
 </Dialog>

@@ -92,9 +92,9 @@
           aria-autocomplete="list"
           aria-expanded={matchingTopics.length > 0}
           aria-controls="{uid}-list"
-          aria-activedescendant={activeIndex >= visible.first && activeIndex < visible.end
-            ? `${uid}-${activeIndex}`
-            : undefined}
+          aria-activedescendant={
+            activeIndex >= visible.first && activeIndex < visible.end ? `${uid}-${activeIndex}` : undefined
+          }
           placeholder="Find a topic"
           autocomplete="off"
           spellcheck="false"

@@ -97,9 +97,12 @@
         <table class="plain-table">
           <thead>
             <tr>
-              <th>Partition @ offset</th><th>Key</th><th>Origin</th><th>Failed in group</th><th>Error</th><th>
-                Status
-              </th>
+              <th>Partition @ offset</th>
+              <th>Key</th>
+              <th>Origin</th>
+              <th>Failed in group</th>
+              <th>Error</th>
+              <th>Status</th>
             </tr>
           </thead>
           <tbody>
@@ -134,7 +137,8 @@
             label={consent}
             checked={acceptedRisks.includes(risk)}
             onchange={(on) =>
-              (acceptedRisks = on ? [...acceptedRisks, risk] : acceptedRisks.filter((each) => each !== risk))}
+              (acceptedRisks = on ? [...acceptedRisks, risk] : acceptedRisks.filter((each) => each !== risk))
+            }
           />
         {/if}
       {/each}

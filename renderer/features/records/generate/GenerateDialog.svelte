@@ -127,14 +127,16 @@
           </select>
         {/snippet}
       </Field>
-    {:else}<span></span>{/if}
+    {:else}
+      <span></span>
+    {/if}
     {#if form.subject === null}
       <div class="part">
         <span class="label">Template</span>
         <CodeEditor bind:text={form.template} language="text" label="Template" height={170} />
         <span class="quiet">
-          A name in braces is replaced with a matching sample value: {'{{email}}'}, {'{{city}}'}. Also
-          {'{{1..100}}'}, {'{{red|green}}'}, and {'{{key}}'} for the record’s key.
+          A name in braces is replaced with a matching sample value: {'{{email}}'}, {'{{city}}'}. Also {'{{1..100}}'},
+          {'{{red|green}}'}, and {'{{key}}'} for the record’s key.
         </span>
       </div>
     {/if}

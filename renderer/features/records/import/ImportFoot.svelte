@@ -31,10 +31,11 @@
     {#if found.view.questions.length > 0}
       Answer the question above to import the file.
     {:else}
-      {plural(found.records, 'record')}{#if found.encoded > 0}, {formatCount(found.encoded)} to encode with the schema{/if}{#if found.tombstones > 0},
-        {plural(found.tombstones, 'tombstone')}{/if}{#if found.invalid > 0}, <span class="lost">
-          {formatCount(found.invalid)} will be skipped
-        </span>{/if}
+      {plural(found.records, 'record')}{#if found.encoded > 0}
+        , {formatCount(found.encoded)} to encode with the schema
+      {/if}{#if found.tombstones > 0}, {plural(found.tombstones, 'tombstone')}{/if}{#if found.invalid > 0}
+        , <span class="lost">{formatCount(found.invalid)} will be skipped</span>
+      {/if}
     {/if}
   </span>
 {/if}

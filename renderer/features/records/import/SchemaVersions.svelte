@@ -15,9 +15,9 @@
         value={String(version ?? '')}
         onchange={({ currentTarget }) => schemas.choose(part, Number(currentTarget.value) || null)}
       >
-        {#each versions as each, at (each)}<option value={String(each)}>
-            version {each}{at === 0 ? ' (latest)' : ''}
-          </option>{/each}
+        {#each versions as each, at (each)}
+          <option value={String(each)}>version {each}{at === 0 ? ' (latest)' : ''}</option>
+        {/each}
         <option value="">none</option>
       </select>
     {/snippet}

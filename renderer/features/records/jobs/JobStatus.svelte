@@ -23,8 +23,11 @@
 {:else}
   <span class={{ complete: isComplete }} role={record.account.refused > 0 ? 'alert' : 'status'}>
     {account.join(' ')}
-    {#if problem?.code === schemaConsentCode}A schema id needs your confirmation.
-    {:else if problem !== null}Stopped: {problem.message}{/if}
+    {#if problem?.code === schemaConsentCode}
+      A schema id needs your confirmation.
+    {:else if problem !== null}
+      Stopped: {problem.message}
+    {/if}
   </span>
 {/if}
 

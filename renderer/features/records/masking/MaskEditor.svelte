@@ -73,9 +73,12 @@
   {#if mode !== 'none'}
     {const shown = $derived(mode)}
     <p class="quiet">
-      {#if shown === 'only'}Other fields are searched for copies, but that is best effort. “Mask all except” is safer.
-      {:else}Every value outside the fields that you keep is masked. Do not keep free text. Registered schemas stay
-        readable, with their descriptions and defaults.{/if}
+      {#if shown === 'only'}
+        Other fields are searched for copies, but that is best effort. “Mask all except” is safer.
+      {:else}
+        Every value outside the fields that you keep is masked. Do not keep free text. Registered schemas stay readable,
+        with their descriptions and defaults.
+      {/if}
     </p>
     <div class="fields">
       <Field
@@ -90,7 +93,8 @@
             class="mono"
             spellcheck="false"
             placeholder={shown === 'only' ? 'value.customer.email\nheaders.token\nkey' : 'value.status\nkey'}
-            bind:value={texts[shown]}></textarea>
+            bind:value={texts[shown]}
+          ></textarea>
         {/snippet}
       </Field>
       <Field label={shown === 'only' ? 'Exempt from the search' : 'Maps with personal keys'} hint="optional">
@@ -101,7 +105,8 @@
             class="mono"
             spellcheck="false"
             placeholder={shown === 'only' ? 'value.color' : 'value.scores'}
-            bind:value={texts[shown === 'only' ? 'exempt' : 'maps']}></textarea>
+            bind:value={texts[shown === 'only' ? 'exempt' : 'maps']}
+          ></textarea>
         {/snippet}
       </Field>
       <Field

@@ -76,10 +76,12 @@
     {/snippet}
   </Field>
 {/if}
-{#if preview.refusal !== null}<RefusalBox refusal={preview.refusal} onretry={load} />
+{#if preview.refusal !== null}
+  <RefusalBox refusal={preview.refusal} onretry={load} />
 {:else if preview.value === null}
   {#if topic !== null}<p class="quiet" role="status">Reading a sample…</p>{/if}
-{:else if record === null}<p class="quiet">{topic} has no records to preview.</p>
+{:else if record === null}
+  <p class="quiet">{topic} has no records to preview.</p>
 {:else}
   {const { sampled, skipped, suggestions, unmatchedPaths, readable, safeToKeep, notes } = $derived(preview.value)}
   {const stays = $derived([
@@ -92,7 +94,8 @@
     <div class="suggestions" role="group" aria-label="Fields that look personal">
       <span class="quiet">Unmasked fields that look personal:</span>
       {#each suggestions as { path, reason } (path)}
-        {#if mode === 'allExcept'}<span class="mono" data-tip="It {reason}">{path}</span>
+        {#if mode === 'allExcept'}
+          <span class="mono" data-tip="It {reason}">{path}</span>
         {:else}
           <Button size="small" tip="It {reason}" aria-label="Mask {path}" onclick={() => onsuggestion(path)}>
             + {path}
@@ -122,15 +125,18 @@
     <strong>Before</strong>
     <strong>After</strong>
     {@render lines(before, after)}
-    {#if typeof record.after === 'string'}<p class="text skipped">Skipped, because {record.after}.</p>
-    {:else}{@render lines(after, before)}{/if}
+    {#if typeof record.after === 'string'}
+      <p class="text skipped">Skipped, because {record.after}.</p>
+    {:else}
+      {@render lines(after, before)}
+    {/if}
   </div>
   <div class="foot">
     <span class="quiet">
       Partition {record.partition}, offset {formatCount(record.offset)}. The copy’s masks will differ from these.
-      {#if skipped > 0}<span class="skipped">
-          {skipped} of {plural(sampled, 'sampled record')} would be skipped.
-        </span>{/if}
+      {#if skipped > 0}
+        <span class="skipped">{skipped} of {plural(sampled, 'sampled record')} would be skipped.</span>
+      {/if}
     </span>
     {#if records.length > 1}<Button size="small" repeats onclick={() => (index += 1)}>Next record</Button>{/if}
   </div>

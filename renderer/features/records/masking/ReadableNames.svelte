@@ -47,13 +47,18 @@
   });
 </script>
 
-{#if listed.refusal !== null}<RefusalBox refusal={listed.refusal} onretry={load} />
+{#if listed.refusal !== null}
+  <RefusalBox refusal={listed.refusal} onretry={load} />
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <p role="region" aria-label="Names that stay readable" tabindex="0">
-    {#if shown === null}Listing the names that stay readable…
-    {:else if shown.names.length === 0}Only names from a registered schema stay readable.
-    {:else}Only these names, and those from a registered schema, stay readable: {shown.names.join(', ')}.{/if}
+    {#if shown === null}
+      Listing the names that stay readable…
+    {:else if shown.names.length === 0}
+      Only names from a registered schema stay readable.
+    {:else}
+      Only these names, and those from a registered schema, stay readable: {shown.names.join(', ')}.
+    {/if}
   </p>
 {/if}
 

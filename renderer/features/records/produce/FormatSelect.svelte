@@ -83,9 +83,9 @@
     </optgroup>
   {/if}
   <optgroup label="Saved schemas (no schema id)">
-    {#each own as { name, kind } (name)}<option value="{savedSchemaPrefix}{name}">
-        {name} ({savedSchemaKindLabels[kind]})
-      </option>{/each}
+    {#each own as { name, kind } (name)}
+      <option value="{savedSchemaPrefix}{name}">{name} ({savedSchemaKindLabels[kind]})</option>
+    {/each}
     <option value={pasteOptionValue}>Paste a schema…</option>
   </optgroup>
 </select>

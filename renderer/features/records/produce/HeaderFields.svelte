@@ -26,9 +26,7 @@
   {#each form.headers as header, index (index)}
     {#if header.names}
       {#if hasSchemaHeader(form[header.names])}
-        <p class="header caption">
-          <span class="mono">{header.key}</span> identifies the schema of the {header.names}
-        </p>
+        <p class="header caption"><span class="mono">{header.key}</span> identifies the schema of the {header.names}</p>
       {/if}
     {:else}
       <div class="header">
@@ -52,11 +50,8 @@
             if (value !== 'null') header.value.encoder = value as EncoderName;
           }}
         >
-          {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}<option
-            value="null"
-          >
-            null
-          </option>
+          {#each encoderChoices as one (one.value)}<option value={one.value}>{one.label}</option>{/each}
+          <option value="null">null</option>
         </select>
         <IconButton label="Remove header {index + 1}" onclick={() => form.headers.splice(index, 1)}>
           <X size={14} />

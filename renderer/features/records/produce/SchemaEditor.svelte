@@ -40,7 +40,8 @@
   {#if schema.schema.version > 0}<VersionSelect bind:part {schema} {label} />{/if}
   {#if schema.messages.length > 1}
     <label>
-      Message <select
+      Message
+      <select
         value={part.message ?? schema.defaultMessage}
         onchange={({ currentTarget }) => (part.message = currentTarget.value)}
       >

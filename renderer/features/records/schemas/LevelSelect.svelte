@@ -57,9 +57,9 @@
 </script>
 
 <label
-  data-tip={level === null
-    ? 'The registry does not allow this user to read its settings'
-    : describeCompatibility(level)}
+  data-tip={
+    level === null ? 'The registry does not allow this user to read its settings' : describeCompatibility(level)
+  }
 >
   {subject === null ? 'Default compatibility' : 'Compatibility'}
   <select value={selectedOption} onchange={(event) => choose(event.currentTarget)}>

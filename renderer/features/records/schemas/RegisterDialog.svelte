@@ -157,7 +157,8 @@
           rows="2"
           bind:value={referenceText}
           spellcheck="false"
-          placeholder="customer.proto = customer.proto 1"></textarea>
+          placeholder="customer.proto = customer.proto 1"
+        ></textarea>
       {/snippet}
     </Field>
     {#if checkError}<RefusalBox refusal={checkError} onretry={() => (retryCount += 1)} />{/if}

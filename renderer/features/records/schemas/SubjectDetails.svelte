@@ -90,7 +90,9 @@
 </script>
 
 <PageHead title={subject} crumbs={[{ label: 'Schemas', href: router.href('schemas') }]}>
-  {#snippet facts()}{#if selectedVersion}<span>{schemaKindLabels[selectedVersion.kind]}</span>{/if}{/snippet}
+  {#snippet facts()}
+    {#if selectedVersion}<span>{schemaKindLabels[selectedVersion.kind]}</span>{/if}
+  {/snippet}
   {#snippet actions()}
     <Button size="small" look="quiet" onclick={() => (isDeleting = true)}>Delete…</Button>
     <Button size="small" disabled={selectedVersion === undefined} onclick={() => (isRegistering = true)}>
@@ -158,13 +160,18 @@
               {/each}
             </ul>
           {/if}
-          {#if selectedVersion.usedBy === null}<h2>Used by</h2>
+          {#if selectedVersion.usedBy === null}
+            <h2>Used by</h2>
             <p>Unknown: the registry did not report it.</p>
-          {:else if selectedVersion.usedBy.length > 0}<h2>Used by</h2>
-            <p>{selectedVersion.usedBy.join(', ')}</p>{/if}
+          {:else if selectedVersion.usedBy.length > 0}
+            <h2>Used by</h2>
+            <p>{selectedVersion.usedBy.join(', ')}</p>
+          {/if}
           <h2>Schema <CopyButton text={textOf(selectedVersion)} label="Copy the schema" /></h2>
           <pre class="mono">{textOf(selectedVersion)}</pre>
-        {:else if !subjectRequest.refusal}<p class="caption">Loading…</p>{/if}
+        {:else if !subjectRequest.refusal}
+          <p class="caption">Loading…</p>
+        {/if}
       </section>
     </div>
   {/if}

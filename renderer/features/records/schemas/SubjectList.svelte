@@ -80,54 +80,56 @@
     keyOf={(row) => row.subject}
     onopen={(row) => router.go('schemas', [row.subject])}
     onview={(shown) => details.setVisible(shown)}
-    columns={[
-      { id: 'subject', label: 'Subject', width: 260, grow: true, cell: nameCell, sortBy: (row) => row.subject },
-      {
-        id: 'kind',
-        label: 'Type',
-        width: 110,
-        text: ({ latest }) => (latest === null ? unknownValueText : schemaKindLabels[latest.kind]),
-        sortBy: ({ latest }) => latest?.kind ?? null,
-      },
-      {
-        id: 'version',
-        label: 'Version',
-        width: 80,
-        align: 'end',
-        tip: 'The latest version',
-        text: ({ latest }) => (latest === null ? unknownValueText : formatCount(latest.version)),
-        sortBy: ({ latest }) => latest?.version ?? null,
-      },
-      {
-        id: 'id',
-        label: 'Id',
-        width: 80,
-        align: 'end',
-        tip: 'The schema id of the latest version, which prefixes each record',
-        text: ({ latest }) => `${latest?.id ?? unknownValueText}`,
-        sortBy: ({ latest }) => latest?.id ?? null,
-      },
-      {
-        id: 'level',
-        label: 'Compatibility',
-        width: 190,
-        text: (row) => compatibilityLevelText(row, list.value?.level ?? null),
-        // Allow sorting by compatibility level only if every subject's level is known. For some registries, levels are
-        // loaded only for visible rows.
-        ...(subjects.every(({ level }) => level !== undefined)
-          ? { sortBy: ({ level, builtInLevel }: SubjectView) => level ?? builtInLevel ?? list.value?.level ?? '' }
-          : {}),
-      },
-      {
-        id: 'registered',
-        label: 'Registered',
-        width: 160,
-        hideable: true,
-        text: ({ latest }) =>
-          latest?.registeredMs ? formatDateTimeWithoutMillis(latest.registeredMs) : unknownValueText,
-        sortBy: ({ latest }) => latest?.registeredMs ?? null,
-      },
-    ] satisfies Column<SubjectView>[]}
+    columns={
+      [
+        { id: 'subject', label: 'Subject', width: 260, grow: true, cell: nameCell, sortBy: (row) => row.subject },
+        {
+          id: 'kind',
+          label: 'Type',
+          width: 110,
+          text: ({ latest }) => (latest === null ? unknownValueText : schemaKindLabels[latest.kind]),
+          sortBy: ({ latest }) => latest?.kind ?? null,
+        },
+        {
+          id: 'version',
+          label: 'Version',
+          width: 80,
+          align: 'end',
+          tip: 'The latest version',
+          text: ({ latest }) => (latest === null ? unknownValueText : formatCount(latest.version)),
+          sortBy: ({ latest }) => latest?.version ?? null,
+        },
+        {
+          id: 'id',
+          label: 'Id',
+          width: 80,
+          align: 'end',
+          tip: 'The schema id of the latest version, which prefixes each record',
+          text: ({ latest }) => `${latest?.id ?? unknownValueText}`,
+          sortBy: ({ latest }) => latest?.id ?? null,
+        },
+        {
+          id: 'level',
+          label: 'Compatibility',
+          width: 190,
+          text: (row) => compatibilityLevelText(row, list.value?.level ?? null),
+          // Allow sorting by compatibility level only if every subject's level is known. For some registries, levels are
+          // loaded only for visible rows.
+          ...(subjects.every(({ level }) => level !== undefined)
+            ? { sortBy: ({ level, builtInLevel }: SubjectView) => level ?? builtInLevel ?? list.value?.level ?? '' }
+            : {}),
+        },
+        {
+          id: 'registered',
+          label: 'Registered',
+          width: 160,
+          hideable: true,
+          text: ({ latest }) =>
+            latest?.registeredMs ? formatDateTimeWithoutMillis(latest.registeredMs) : unknownValueText,
+          sortBy: ({ latest }) => latest?.registeredMs ?? null,
+        },
+      ] satisfies Column<SubjectView>[]
+    }
   >
     {#snippet empty()}
       {#if list.value && subjects.length === 0}

@@ -133,8 +133,11 @@
             <EmptyState title="Find a record in any topic">
               Type an id or other text, or a filter expression. Matches are listed in time order.
             </EmptyState>
-          {:else if run.phase === 'searching'}<EmptyState title="Searching…" />
-          {:else}<EmptyState title={warnings.length > 0 ? 'No match in the part that was searched' : 'No match'} />{/if}
+          {:else if run.phase === 'searching'}
+            <EmptyState title="Searching…" />
+          {:else}
+            <EmptyState title={warnings.length > 0 ? 'No match in the part that was searched' : 'No match'} />
+          {/if}
         {/snippet}
       </HitTable>
       {#if run !== null}

@@ -59,10 +59,9 @@
   ]);
 </script>
 
-{#snippet partCell({ message }: SearchHit, id: string)}<RecordCell
-    {message}
-    part={id === 'key' ? 'key' : 'value'}
-  />{/snippet}
+{#snippet partCell({ message }: SearchHit, id: string)}
+  <RecordCell {message} part={id === 'key' ? 'key' : 'value'} />
+{/snippet}
 {#snippet groupsCell({ topic, message }: SearchHit)}
   {const { committedPast, notCommitted } = $derived(findRecordReaders(groups, topic, message))}
   {#if committedPast.length > 0}
@@ -73,7 +72,9 @@
     <span class="truncate pending" data-tip="Not committed past it: {formatList(notCommitted)}">
       not yet: {notCommitted.join(', ')}
     </span>
-  {:else if committedPast.length === 0}<span class="none">{areGroupsIncomplete ? 'unknown' : 'no group'}</span>{/if}
+  {:else if committedPast.length === 0}
+    <span class="none">{areGroupsIncomplete ? 'unknown' : 'no group'}</span>
+  {/if}
 {/snippet}
 
 <DataTable

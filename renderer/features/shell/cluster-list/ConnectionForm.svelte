@@ -157,9 +157,11 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title={workspace === null ? 'Connect to a cluster' : `Connection to ${workspace.name}`}
-  description={workspace === null
-    ? 'Connect any Kafka cluster, directly or through a tunnel.'
-    : 'Changes apply when you connect again.'}
+  description={
+    workspace === null
+      ? 'Connect any Kafka cluster, directly or through a tunnel.'
+      : 'Changes apply when you connect again.'
+  }
   width={620}
 >
   <DialogForm

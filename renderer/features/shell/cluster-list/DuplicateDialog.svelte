@@ -38,9 +38,11 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title="Duplicate {workspace.name}"
-  description={workspace.settings.kind === 'external'
-    ? 'Creates another connection with the same settings.'
-    : 'The copy has the same settings and its own ports.'}
+  description={
+    workspace.settings.kind === 'external'
+      ? 'Creates another connection with the same settings.'
+      : 'The copy has the same settings and its own ports.'
+  }
   width={440}
 >
   <DialogForm

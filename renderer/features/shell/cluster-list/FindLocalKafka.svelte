@@ -35,7 +35,9 @@
       <Button size="small" onclick={() => onchoose(bootstrap)}>
         Use {bootstrap} ({plural(brokerCount, 'broker')})
       </Button>
-    {:else}<span>{bootstrap} is already listed as “{known}”.</span>{/if}
+    {:else}
+      <span>{bootstrap} is already listed as “{known}”.</span>
+    {/if}
   {/each}
   <span role="status">{found?.length === 0 ? `No Kafka without TLS or a login responded on ${ports}.` : ''}</span>
   {#if search.refusal}<RefusalBox refusal={search.refusal} />{/if}

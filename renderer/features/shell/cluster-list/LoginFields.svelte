@@ -52,11 +52,13 @@
     choices={credentialSourceOptions.map(({ id, label }) => ({ value: id, label }))}
     value={draft.source}
     onchange={(value) => (draft.source = value)}
-    meaning={isAws && draft.source === 'environment'
-      ? 'AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, from Highwater’s environment.'
-      : draft.source === 'file' && !isAws
-        ? 'Read on each connect. The file contains only the secret, or is a client.properties with the login.'
-        : undefined}
+    meaning={
+      isAws && draft.source === 'environment'
+        ? 'AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, from Highwater’s environment.'
+        : draft.source === 'file' && !isAws
+          ? 'Read on each connect. The file contains only the secret, or is a client.properties with the login.'
+          : undefined
+    }
   />
 </div>
 {#if !draft.isFixedToken && !(isAws && draft.source !== 'form')}

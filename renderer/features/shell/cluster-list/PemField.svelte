@@ -90,7 +90,8 @@
         bind:value
         oninput={() => (unreadableFileName = null)}
         spellcheck="false"
-        placeholder="-----BEGIN …"></textarea>
+        placeholder="-----BEGIN …"
+      ></textarea>
     {/snippet}
   </Field>
   <!-- Hide the native file input, which cannot be styled to match, and open it with the button below. -->

@@ -116,9 +116,11 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title="{existing ? `Update ${existing.name}` : 'New cluster'} from {project.fileName}"
-  description={summary === null
-    ? 'A project file describes a cluster with its topics, schemas and users.'
-    : `${plural(summary.brokers, 'broker')}, ${plural(summary.topics, 'topic')}, ${plural(summary.users, 'user')}`}
+  description={
+    summary === null
+      ? 'A project file describes a cluster with its topics, schemas and users.'
+      : `${plural(summary.brokers, 'broker')}, ${plural(summary.topics, 'topic')}, ${plural(summary.users, 'user')}`
+  }
   width={520}
 >
   <DialogForm
@@ -137,10 +139,12 @@
           <input {...props} type="text" bind:value={name} maxlength="60" spellcheck="false" autocomplete="off" />
         {/snippet}
       </Field>
-      {#if existing}<p class="note">
+      {#if existing}
+        <p class="note">
           A cluster of this name exists{existing.state === 'running' ? '' : ', and must run for a preview'}. Choose
           another name to create a new one.
-        </p>{/if}
+        </p>
+      {/if}
     {/if}
     {#each preview === null ? paths : [] as path (path)}
       {#if droppedFor(path) === undefined}

@@ -43,7 +43,8 @@
         {...props}
         value={sharedRegistry?.settings.name ?? ''}
         onchange={({ currentTarget: { value } }) =>
-          registry.choose(shared.find(({ settings }) => settings.name === value) ?? null)}
+          registry.choose(shared.find(({ settings }) => settings.name === value) ?? null)
+        }
       >
         <option value="">None</option>
         {#each shared as { settings } (settings.name)}

@@ -79,8 +79,8 @@
     {#if scope === 'everything'}
       <ul class="consequences">
         <li>
-          {size.value === null ? 'All files' : `${formatBytes(size.value.bytes)} of files`} with all topics, groups, schemas
-          and ACLs will be removed from {workspace.dataDir}. This can’t be undone.
+          {size.value === null ? 'All files' : `${formatBytes(size.value.bytes)} of files`} with all topics, groups,
+          schemas and ACLs will be removed from {workspace.dataDir}. This can’t be undone.
         </li>
         {#if !isStopped}<li>The cluster stops and starts again. Restart your services afterwards.</li>{/if}
         <li>Settings, ports, checkpoints and drill runs stay. The cluster gets a new cluster id.</li>
@@ -117,7 +117,9 @@
           </div>
         </fieldset>
       {/if}
-      {#if shown.risks.length > 0}<FormWarning><RiskList risks={shown.risks} /></FormWarning>{/if}
+      {#if shown.risks.length > 0}
+        <FormWarning><RiskList risks={shown.risks} /></FormWarning>
+      {/if}
     {:else}
       <p class="note" role="status">{isRunning ? 'Counting the records…' : 'Waiting for the cluster…'}</p>
     {/if}

@@ -199,7 +199,9 @@
       <div>
         <h3>Last start</h3>
         <ul class="report">
-          {#each report.warnings as line, index (index)}<li><b>Warning:</b> {line}</li>{/each}
+          {#each report.warnings as line, index (index)}
+            <li><b>Warning:</b> {line}</li>
+          {/each}
           {#each report.changes as line, index (index)}<li>{line}</li>{/each}
         </ul>
       </div>

@@ -200,9 +200,9 @@
 <Dialog
   bind:open={() => true, () => workspaceActions.close()}
   title={workspace === null ? 'Create a cluster' : `Settings of ${workspace.name}`}
-  description={workspace === null
-    ? 'Real brokers on this machine, one process each.'
-    : 'Changes apply at the next start.'}
+  description={
+    workspace === null ? 'Real brokers on this machine, one process each.' : 'Changes apply at the next start.'
+  }
   width={560}
 >
   <DialogForm
@@ -235,9 +235,11 @@
       <NumberField
         label="First port"
         hint="empty: a free range"
-        error={refusal?.code === 'PORT_TAKEN' || refusal?.code === 'BAD_OPTION'
-          ? [refusal.message, refusal.advice].filter(Boolean).join('; ')
-          : null}
+        error={
+          refusal?.code === 'PORT_TAKEN' || refusal?.code === 'BAD_OPTION'
+            ? [refusal.message, refusal.advice].filter(Boolean).join('; ')
+            : null
+        }
         min={1}
         max={65535}
         placeholder="automatic"
@@ -260,9 +262,11 @@
           ]}
           value={engineName}
           onchange={(value) => (engineName = value)}
-          meaning={engineName === 'highwater'
-            ? 'Starts in about a second and supports every fault.'
-            : 'Needs Java, and has no disk, power or clock faults. The first start downloads it, which can take minutes.'}
+          meaning={
+            engineName === 'highwater'
+              ? 'Starts in about a second and supports every fault.'
+              : 'Needs Java, and has no disk, power or clock faults. The first start downloads it, which can take minutes.'
+          }
         />
       </div>
       {#if engineName === 'apache-kafka'}
@@ -321,7 +325,8 @@
             rows="3"
             bind:value={configText}
             spellcheck="false"
-            placeholder="auto.create.topics.enable=false"></textarea>
+            placeholder="auto.create.topics.enable=false"
+          ></textarea>
         {/snippet}
       </Field>
       <Field
@@ -364,9 +369,11 @@
         <p class="note">Apache Kafka has no quick rejoin: a restarted consumer waits for its old session to expire.</p>
       {/if}
     {/if}
-    {#each warnings as warning (warning.name)}<p class="note warning">
+    {#each warnings as warning (warning.name)}
+      <p class="note warning">
         {warning.message.replace(/[^?]$/, '$&.')}
-      </p>{/each}
+      </p>
+    {/each}
     {#if replicationWarning}<p class="note warning">{replicationWarning}</p>{/if}
     {#if createdId !== null && refusal !== null}
       <p class="note warning">The cluster was created, but did not start.</p>

@@ -77,7 +77,8 @@
               {...props}
               rows="4"
               class="mono"
-              oninput={(event) => (chosen = new Blob([event.currentTarget.value]))}></textarea>
+              oninput={(event) => (chosen = new Blob([event.currentTarget.value]))}
+            ></textarea>
           {:else}
             <input {...props} type="file" onchange={(event) => (chosen = event.currentTarget.files?.[0])} />
           {/if}
@@ -98,13 +99,9 @@
       </Field>
       <p class="note">The masking secret was not saved. With another secret, the rest gets different masks.</p>
     {/if}
-    {#if job.plan.action === 'import'}<NumberField
-        label="Records/s"
-        min={1}
-        max={100_000}
-        placeholder="no limit"
-        bind:value={rate}
-      />{/if}
+    {#if job.plan.action === 'import'}
+      <NumberField label="Records/s" min={1} max={100_000} placeholder="no limit" bind:value={rate} />
+    {/if}
     {#if needs.refusal !== null}<RefusalBox refusal={needs.refusal} onretry={ask} />{/if}
     {#if needs.value?.partitionWarning}
       <FormConsent warning={needs.value.partitionWarning} label="Write to the new partitions too" />

@@ -25,12 +25,14 @@
           </p>
           <p>{account.join(' ')}</p>
         </div>
-        {#if job.kind === 'move'}<MoveJobActions {job} />{:else if job.kind === 'generation' && job.state === 'stopped'}
+        {#if job.kind === 'move'}
+          <MoveJobActions {job} />
+        {:else if job.kind === 'generation' && job.state === 'stopped'}
           <Button size="small" onclick={() => jobs.continueGenerating(job.id)}>Continue</Button>
         {:else if job.kind === 'records' && job.state === 'stopped'}
-          {#await import('./RecordJobActions.svelte') then { default: RecordJobActions }}<RecordJobActions
-              {job}
-            />{/await}
+          {#await import('./RecordJobActions.svelte') then { default: RecordJobActions }}
+            <RecordJobActions {job} />
+          {/await}
         {/if}
         <Button size="small" look="quiet" tip="Leaves the cluster as it is" onclick={() => jobs.dismiss(job.id)}>
           Dismiss

@@ -31,7 +31,9 @@
 </script>
 
 {#snippet nameLines()}
-  {#each lines as line, index (index)}<span class="truncate keep-end"><bdi>{line}</bdi></span>{/each}
+  {#each lines as line, index (index)}
+    <span class="truncate keep-end"><bdi>{line}</bdi></span>
+  {/each}
 {/snippet}
 
 <div
@@ -55,9 +57,11 @@
     disabled={target === null}
     onclick={() => target && onchoose(target)}
   >
-    {#if !(controls && isLow) && !wrapsState}<span class="detail truncate keep-end">
+    {#if !(controls && isLow) && !wrapsState}
+      <span class="detail truncate keep-end">
         <bdi dir="ltr">{shownDetail}</bdi>
-      </span>{/if}
+      </span>
+    {/if}
     <span class={['state', { wraps: wrapsState }]}>{state.text}</span>
   </button>
   {#if controls}<div class="controls">{@render controls()}</div>{/if}

@@ -130,7 +130,9 @@
     >
       {#each sections as { picture, layout, cells, closeUp } (`${picture.name} ${picture.topic}`)}
         <div class="group" role="group" aria-label="{picture.name} reads {picture.topic}">
-          {#if heading}{@render heading(picture)}{:else if layout}
+          {#if heading}
+            {@render heading(picture)}
+          {:else if layout}
             <div class="title">
               <span class="truncate"><b>{picture.name}</b> reads {picture.topic}</span>
               {#if layout.isFoldable}
@@ -143,7 +145,8 @@
             </div>
           {/if}
           {#if closeUp}<OffsetCloseUp {picture} {closeUp} />{/if}
-          {#if layout}<MemberRows
+          {#if layout}
+            <MemberRows
               topic={picture.topic}
               {layout}
               {cells}
@@ -152,7 +155,8 @@
               {lagLabel}
               {showsPauses}
               {hrefOf}
-            />{/if}
+            />
+          {/if}
         </div>
       {:else}
         <p class="none">No consumer has a partition or a committed offset here.</p>
@@ -160,12 +164,12 @@
     </div>
   </div>
   <p class="key">
-    {#each legend as kind (kind)}<span>
-        <CellStrip cells={[kind]} height={10} pitch={12} />{cellLabels[kind]}
-      </span>{/each}
-    {#if rows.length > 0}<span class="scale">
-        1 cell ≈ {showsPauses ? formatDuration(cellSize) : plural(cellSize, 'record')}
-      </span>{/if}
+    {#each legend as kind (kind)}
+      <span><CellStrip cells={[kind]} height={10} pitch={12} />{cellLabels[kind]}</span>
+    {/each}
+    {#if rows.length > 0}
+      <span class="scale">1 cell ≈ {showsPauses ? formatDuration(cellSize) : plural(cellSize, 'record')}</span>
+    {/if}
   </p>
   {#if children}<div class="curve">{@render children()}</div>{/if}
 </div>

@@ -39,9 +39,13 @@
   <span class="track">
     {#if !showsPauses}<span class="axis" style:left="{historyCells * cellPitch}px">committed offset</span>{/if}
   </span>
-  {#if showsPauses}<span class="figure">Paused</span>{:else}<span class="figure">Arriving</span><span class="figure">
+  {#if showsPauses}
+    <span class="figure">Paused</span>
+  {:else}
+    <span class="figure">Arriving</span><span class="figure">
       {lagLabel}
-    </span>{/if}
+    </span>
+  {/if}
 </div>
 <div class="body" style:height="{layout.height}px" style:--height="{rowHeight}px">
   <ul aria-label="Members">
@@ -56,7 +60,9 @@
       >
         <div class="name" data-tip={member.name}>
           <b class="truncate keep-end"><bdi dir="ltr">{distinguishName(shortName, names, nameLengthMax)}</bdi></b>
-          {#if suffix !== ''}<span class="truncate keep-end"><bdi dir="ltr">{suffix}</bdi></span>{/if}
+          {#if suffix !== ''}
+            <span class="truncate keep-end"><bdi dir="ltr">{suffix}</bdi></span>
+          {/if}
         </div>
         <span class="truncate">{member.status.text}</span>
       </li>
@@ -82,9 +88,11 @@
             height={Math.min(18, rowHeight - 6)}
           />
           {#if row.committed !== null && !showsPauses}<i style:left="{historyCells * cellPitch - 1}px"></i>{/if}
-          {#if hasNotes}<span class="notes truncate">
+          {#if hasNotes}
+            <span class="notes truncate">
               {#each row.notes as { text, tone }, index (index)}<span data-tone={tone}>{text}</span>{/each}
-            </span>{/if}
+            </span>
+          {/if}
         </span>
         {@render figures([row])}
       </li>

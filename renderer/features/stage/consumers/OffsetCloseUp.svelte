@@ -27,9 +27,12 @@
 <!-- The spacer shrinks if the label would otherwise pass the end of the row. -->
 {#snippet label(mark: CloseUp['inputMark'])}
   <p class="label">
-    {#if mark}<span style:width="{x(mark.from)}px"></span><span class="text" data-tone={mark.tone}>
+    {#if mark}
+      <span style:width="{x(mark.from)}px"></span
+      ><span class="text" data-tone={mark.tone}>
         {mark.text}
-      </span>{/if}
+      </span>
+    {/if}
   </p>
 {/snippet}
 
@@ -37,10 +40,14 @@
   <div class="about">
     {#if mode}
       <span class="truncate"><b>{mode.title}</b> · {picture.name}</span>
-      {#if failed}<span class="truncate" data-tone={failed.status.tone}>
+      {#if failed}
+        <span class="truncate" data-tone={failed.status.tone}>
           {failed.name}
           {failed.status.text}
-        </span>{:else}<span>{mode.order}</span>{/if}
+        </span>
+      {:else}
+        <span>{mode.order}</span>
+      {/if}
     {/if}
     <strong data-tone={figure.tone}>{figure.text}</strong>
     {#if caveat}<span>{caveat}</span>{/if}
@@ -48,13 +55,15 @@
   <div class="strips">
     <div class="label above">
       {#if fault}<span class="fault" data-tone="lost" style:left="{x(fault.at) - 5}px">✕ {fault.kind}</span>{/if}
-      {#if output && inputMark}<span
+      {#if output && inputMark}
+        <span
           class="outcome"
           data-tone={inputMark.tone}
           style:width="{x(Math.min(inputMark.to, fault?.at ?? Infinity)) - (fault ? 12 : 0)}px"
         >
           {inputMark.text}
-        </span>{/if}
+        </span>
+      {/if}
       <span class="scale">1 cell = {plural(closeUp.cellSize, 'record')}</span>
     </div>
     <span class="name">{output ? 'input ' : ''}P{closeUp.partition}</span>

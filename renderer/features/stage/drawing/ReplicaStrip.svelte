@@ -60,9 +60,9 @@
   </svg>
   <div class="line">
     <span class="role">
-      {isOffline
-        ? 'Offline'
-        : roleLabels[replica.role]}{#if showsEpoch && (isWide || !note || (replica.role === 'leader' && !isNarrow))}
+      {isOffline ? 'Offline' : roleLabels[replica.role]}{#if
+        showsEpoch && (isWide || !note || (replica.role === 'leader' && !isNarrow))
+      }
         {#key replica.leaderEpoch}
           <span class={{ raised: replica.role === 'leader' && replica.leaderEpoch > 0 }}>
             &nbsp;· epoch {replica.leaderEpoch}

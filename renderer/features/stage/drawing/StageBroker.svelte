@@ -98,9 +98,13 @@
 >
   <div class="heading" aria-hidden="true" style:margin-right="{buttonsWidth}px">
     <span class="name" style:width={nameWidth === null ? null : `${nameWidth}px`}>
-      {#if isDown(broker)}<ServerOff size={14} />{:else if broker.process === 'paused'}<Snowflake
-          size={14}
-        />{:else}<Server size={14} />{/if}
+      {#if isDown(broker)}
+        <ServerOff size={14} />
+      {:else if broker.process === 'paused'}
+        <Snowflake size={14} />
+      {:else}
+        <Server size={14} />
+      {/if}
       {broker.isDedicatedController ? 'Controller' : 'Broker'}
       {broker.id}
       {#if broker.isController}
@@ -155,7 +159,9 @@
             pitch={interior.cellPitch}
             height={rows.logHeight}
           />
-        {:else}<span class="absent" style:line-height="{rows.logHeight}px">no replica of this partition</span>{/if}
+        {:else}
+          <span class="absent" style:line-height="{rows.logHeight}px">no replica of this partition</span>
+        {/if}
       </div>
     {/if}
   {/if}

@@ -93,7 +93,8 @@
             onchange={({ currentTarget: input }) =>
               input.value !== '' &&
               input.reportValidity() &&
-              onchoose({ topic: stage.topic, partition: input.valueAsNumber })}
+              onchoose({ topic: stage.topic, partition: input.valueAsNumber })
+            }
           />
         {/if}
       </div>

@@ -73,7 +73,10 @@
     </g>
   {/each}
   {#each layout.votes as { path, head }, index (index)}
-    <g class="vote"><path class="wire" d={path} /><path class="head" d={head} /></g>
+    <g class="vote">
+      <path class="wire" d={path} />
+      <path class="head" d={head} />
+    </g>
   {/each}
 </svg>
 <!-- The dots are drawn on their own layer, so that animating them does not repaint the rest of the diagram. -->
@@ -95,14 +98,16 @@
   )}
   <svelte:element
     this={onopen ? 'button' : 'span'}
-    {...onopen
-      ? {
-          type: 'button',
-          id: buttonId(link),
-          'aria-haspopup': 'menu',
-          'aria-label': text ? `${linkName(link)}: ${text}` : linkName(link),
-        }
-      : { 'aria-hidden': true }}
+    {...
+      onopen
+        ? {
+            type: 'button',
+            id: buttonId(link),
+            'aria-haspopup': 'menu',
+            'aria-label': text ? `${linkName(link)}: ${text}` : linkName(link),
+          }
+        : { 'aria-hidden': true }
+    }
     role={onopen ? undefined : 'presentation'}
     class={['tag', link.state, { quiet: (link.label === null || isCovered) && hovered !== link.key }]}
     style:left="{shape.label.x}px"

@@ -233,11 +233,9 @@
   });
 </script>
 
-{#snippet consumers()}<ConsumerView
-    {pictures}
-    fills={grows}
-    partition={chosen.partition ?? opening.partition}
-  />{/snippet}
+{#snippet consumers()}
+  <ConsumerView {pictures} fills={grows} partition={chosen.partition ?? opening.partition} />
+{/snippet}
 
 <div class={['top', { split: beside }]}>
   <div class={['frame', { unrecorded: isUnrecorded }]} bind:this={container}>
@@ -267,9 +265,9 @@
     <span class="verb">{isPlaying ? 'Pause' : startsAgain ? 'Replay' : 'Play'}</span>
   </Button>
   <Menu align="start" items={speeds.map((each) => ({ kind: 'action', label: `${each}×`, run: () => (speed = each) }))}>
-    {#snippet trigger({ props })}<Button {...props} look="quiet" aria-label="Speed: {speed}×">
-        {speed}× <ChevronDown size={12} />
-      </Button>{/snippet}
+    {#snippet trigger({ props })}
+      <Button {...props} look="quiet" aria-label="Speed: {speed}×">{speed}× <ChevronDown size={12} /></Button>
+    {/snippet}
   </Menu>
   <IconButton repeats label="Previous event" tip="Previous event (←)" onclick={() => step(-1)}>
     <ChevronLeft size={16} />
@@ -292,13 +290,15 @@
   {recordList}
   onzoom={zoom && ((factor, aroundMs) => zoom.scale(factor, aroundMs))}
 >
-  {#if showsConsumers && lagHistory}<LagCurve
+  {#if showsConsumers && lagHistory}
+    <LagCurve
       history={lagHistory}
       label={isRecorded ? 'Unprocessed records' : 'Records after the committed offset'}
       fromMs={scale.fromMs}
       toMs={scale.toMs}
       atMs={nowMs}
-    />{/if}
+    />
+  {/if}
 </Timeline>
 
 <style>

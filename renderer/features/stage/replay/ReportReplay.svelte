@@ -12,7 +12,9 @@
   let atMs = $state(untrack(() => opening.effectMs));
 </script>
 
-{#if card}<div class="card"><ResultCard {card} /></div>{/if}
+{#if card}
+  <div class="card"><ResultCard {card} /></div>
+{/if}
 <div class="replay"><Replay {run} {atMs} {opening} {timeline} onseek={(toMs) => (atMs = toMs)} /></div>
 
 <style>

@@ -66,46 +66,50 @@
   <header>
     {#if answer}<p class="question">{answer.question}</p>{:else}{@render sentence()}{/if}
     <div class="actions">
-      {#if status?.hasFailed}<Chip tone="lost">{status.text}</Chip>{:else if status}<span class="status">
+      {#if status?.hasFailed}
+        <Chip tone="lost">{status.text}</Chip>
+      {:else if status}
+        <span class="status">
           {status.text}
-        </span>{/if}
+        </span>
+      {/if}
       {#each prominent as caveat (caveat.label)}<Chip tip={caveat.text}>{caveat.label}</Chip>{/each}
       {@render actions?.()}
-      {#if methods.length > 0 || method}<Button
-          look="link"
-          size="small"
-          aria-expanded={showsMethod}
-          onclick={() => (showsMethod = !showsMethod)}
-        >
+      {#if methods.length > 0 || method}
+        <Button look="link" size="small" aria-expanded={showsMethod} onclick={() => (showsMethod = !showsMethod)}>
           How this was measured
-        </Button>{/if}
+        </Button>
+      {/if}
     </div>
   </header>
   {#if answer}
     <div class="answer">
       <div>
         {@render sentence()}
-        {#if cause}<p class="cause"><Sentence text={cause} /></p>{/if}
+        {#if cause}
+          <p class="cause"><Sentence text={cause} /></p>
+        {/if}
       </div>
       <AnswerFigures figures={answer.figures} />
     </div>
-  {:else if cause}<p class="cause"><Sentence text={cause} /></p>{/if}
+  {:else if cause}
+    <p class="cause"><Sentence text={cause} /></p>
+  {/if}
   {#if output}
     <!-- A scrollable region must be focusable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <pre tabindex="0" aria-label="Output">{output}</pre>
   {/if}
-  {#each unmet as text, index (index)}<p class="unmet"><b>Expectation not met.</b> {text}</p>{/each}
+  {#each unmet as text, index (index)}
+    <p class="unmet"><b>Expectation not met.</b> {text}</p>
+  {/each}
   {#if tables.length > 0}
     <div class="tables" style:--columns={columnCount}>
       {#each tables as table (table.title)}
         {const rows = $derived(table.rows.filter((row) => isUnfolded || !folded.includes(row)))}
-        {#if rows.length > 0}<ResultTable
-            table={{ ...table, rows }}
-            {openId}
-            ontoggle={toggleFigure}
-            {recordList}
-          />{/if}
+        {#if rows.length > 0}
+          <ResultTable table={{ ...table, rows }} {openId} ontoggle={toggleFigure} {recordList} />
+        {/if}
       {/each}
     </div>
   {/if}
@@ -124,10 +128,12 @@
     </p>
   {/each}
   {@render children?.()}
-  {#if showsMethod}<div class="method">
+  {#if showsMethod}
+    <div class="method">
       {#if method}<MethodTable table={method} />{/if}
       {#each methods as { text }, index (index)}<p>{text}</p>{/each}
-    </div>{/if}
+    </div>
+  {/if}
 </section>
 
 <style>

@@ -47,7 +47,9 @@
           <td class={['figure', { 'changed-loss': figure.before !== undefined && columns[column]?.isLoss }]}>
             {#if recordList && figure.listKey}
               <RecordCount {figure} list={recordList}>{@render value(figure)}</RecordCount>
-            {:else if figure.cause === undefined}{@render value(figure)}{:else}
+            {:else if figure.cause === undefined}
+              {@render value(figure)}
+            {:else}
               <button type="button" aria-expanded={figure === open} onclick={() => ontoggle(idOf(client, column))}>
                 {@render value(figure)}
               </button>
@@ -55,7 +57,11 @@
           </td>
         {/each}
       </tr>
-      {#if open?.cause}<tr><td class="cause" colspan={columns.length + 2}>{open.cause}</td></tr>{/if}
+      {#if open?.cause}
+        <tr>
+          <td class="cause" colspan={columns.length + 2}>{open.cause}</td>
+        </tr>
+      {/if}
     {/each}
   </tbody>
 </table>

@@ -45,9 +45,11 @@
     <tr>
       <th scope="col">{title}</th>
       <th scope="col"><span class="visually-hidden">Lane</span></th>
-      {#each columns as column (column.label)}<th scope="col" class="figure" data-tip={column.tip}>
+      {#each columns as column (column.label)}
+        <th scope="col" class="figure" data-tip={column.tip}>
           {column.label}
-        </th>{/each}
+        </th>
+      {/each}
     </tr>
   </thead>
   <tbody>
@@ -62,7 +64,9 @@
             {#if isLong}
               <bdi dir="ltr" aria-hidden="true">{shortenName(client, names, shortNameLengthMax)}</bdi>
               <span class="visually-hidden">{client}</span>
-            {:else}<bdi class="name truncate">{client}</bdi>{/if}
+            {:else}
+              <bdi class="name truncate">{client}</bdi>
+            {/if}
             <small class={{ 'visually-hidden': isLong }}>{detail}</small>
           </span>
           <span class="activities" aria-hidden="true">
@@ -79,7 +83,9 @@
           <td class="figure">
             {#if recordList && figure.listKey}
               <RecordCount {figure} list={recordList}>{@render value(figure)}</RecordCount>
-            {:else if figure.cause === undefined}{@render value(figure)}{:else}
+            {:else if figure.cause === undefined}
+              {@render value(figure)}
+            {:else}
               <button
                 type="button"
                 aria-expanded={open?.row === row && open.column === column}
@@ -91,7 +97,11 @@
           </td>
         {/each}
       </tr>
-      {#if cause}<tr><td class="cause" colspan={columns.length + 2}>{cause}</td></tr>{/if}
+      {#if cause}
+        <tr>
+          <td class="cause" colspan={columns.length + 2}>{cause}</td>
+        </tr>
+      {/if}
     {/each}
   </tbody>
 </table>

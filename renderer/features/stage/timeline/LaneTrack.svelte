@@ -36,9 +36,11 @@
 </script>
 
 <span class={['track', { thin: isThin }]}>
-  {#if ratePath}<svg aria-hidden="true" viewBox="0 0 {width} 16" preserveAspectRatio="none">
+  {#if ratePath}
+    <svg aria-hidden="true" viewBox="0 0 {width} 16" preserveAspectRatio="none">
       <path d={ratePath} />
-    </svg>{/if}
+    </svg>
+  {/if}
   {#each lane.spans.filter(isVisible) as span, index (index)}
     {const label = $derived(fitLabel(span))}
     <span

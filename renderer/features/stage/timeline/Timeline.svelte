@@ -135,9 +135,11 @@
       <li>
         <span class="name truncate" data-tip={lane.label}>{lane.label} <small>{lane.detail}</small></span>
         {@render track(lane)}
-        {#if lane.notes && columnCount > 0}<span class="notes">
+        {#if lane.notes && columnCount > 0}
+          <span class="notes">
             {#each lane.notes as note (note)}<span>{note}</span>{/each}
-          </span>{/if}
+          </span>
+        {/if}
       </li>
     {/each}
   </ul>
@@ -161,21 +163,25 @@
     {#if plainLanes.length > 0}{@render list(plainLanes, 'Lanes')}{/if}
     {#each tables as table (table.title)}
       {const rows = $derived(table.rows.filter((row) => showsUnaffected || !folded.includes(row)))}
-      {#if rows.length > 0}<ClientLanes
+      {#if rows.length > 0}
+        <ClientLanes
           table={{ ...table, rows }}
           label="{table.title} results"
           lanes={timeline.clientLanes}
           {track}
           {onfigure}
           {recordList}
-        />{/if}
+        />
+      {/if}
     {/each}
     {#if showsDetails}{@render list(timeline.detailLanes, 'Leaders and events')}{/if}
     <div class="plot" bind:this={plot} {@attach observeSize((box) => (width = box.width))}>
       {#if endText}<span class="tick end" aria-hidden="true">{endText}</span>{/if}
-      {#each ticks as atMs, index (index)}<span class="tick" aria-hidden="true" style:left="{x(atMs)}px">
+      {#each ticks as atMs, index (index)}
+        <span class="tick" aria-hidden="true" style:left="{x(atMs)}px">
           {tickText(atMs)}
-        </span>{/each}
+        </span>
+      {/each}
       {#each scale.folds as { fromMs, toMs }, index (fromMs)}
         {const hasRoom = $derived(index === 0 || x(fromMs) - x(scale.folds[index - 1]?.fromMs ?? 0) >= labelWidthMin)}
         <span class="fold" style:left="{x(fromMs)}px" style:width="{x(toMs) - x(fromMs)}px"></span>
@@ -193,10 +199,9 @@
       {/each}
       {#if forkMs}<span class="fork" style:left="{x(forkMs)}px"></span>{/if}
       {#if playhead}
-        {#if playhead.atMs >= scale.fromMs && playhead.atMs <= scale.toMs + 1}<span
-            class="playhead"
-            style:translate="{x(playhead.atMs)}px"
-          ></span>{/if}
+        {#if playhead.atMs >= scale.fromMs && playhead.atMs <= scale.toMs + 1}
+          <span class="playhead" style:translate="{x(playhead.atMs)}px"></span>
+        {/if}
         <input
           bind:this={slider}
           type="range"
@@ -214,15 +219,13 @@
   </div>
   {#if foldedCount > 0 || hasDetails}
     <p>
-      {#if hasDetails}<Button
-          look="link"
-          size="small"
-          aria-expanded={showsDetails}
-          onclick={() => (showsDetails = !showsDetails)}
-        >
+      {#if hasDetails}
+        <Button look="link" size="small" aria-expanded={showsDetails} onclick={() => (showsDetails = !showsDetails)}>
           {showsDetails ? 'Hide' : 'Show'} partitions and events
-        </Button>{/if}
-      {#if foldedCount > 0}<Button
+        </Button>
+      {/if}
+      {#if foldedCount > 0}
+        <Button
           look="link"
           size="small"
           aria-expanded={showsUnaffected}
@@ -230,7 +233,8 @@
         >
           {showsUnaffected ? 'Hide' : 'Show'}
           {plural(foldedCount, clientsMax === undefined ? foldedNoun : 'more service')}
-        </Button>{/if}
+        </Button>
+      {/if}
     </p>
   {/if}
 </section>

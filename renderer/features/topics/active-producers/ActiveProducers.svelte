@@ -118,13 +118,15 @@
   <PanelHead
     title="Active producers"
     edge={chosenId === null}
-    meta={isExternal
-      ? 'Kafka does not report them to clients. A partition’s page lists the ids of its idempotent producers.'
-      : isMeasuring
-        ? 'Your producers keep running. This list returns after the measurement.'
-        : feed.isAvailable
-          ? feed.scopeText
-          : 'clients that have written since this screen was opened'}
+    meta={
+      isExternal
+        ? 'Kafka does not report them to clients. A partition’s page lists the ids of its idempotent producers.'
+        : isMeasuring
+          ? 'Your producers keep running. This list returns after the measurement.'
+          : feed.isAvailable
+            ? feed.scopeText
+            : 'clients that have written since this screen was opened'
+    }
   />
   {#if !isExternal}
     <DataTable
@@ -137,13 +139,13 @@
       tone={(row) => (row.isIdle ? 'muted' : null)}
     >
       {#snippet empty()}
-        {#if feed.refusal}<RefusalBox refusal={feed.refusal} />
-        {:else if !isMeasuring}<EmptyState
-            title={chosenId === null ? 'No client has written yet' : 'This client has not written yet'}
-            low
-          >
+        {#if feed.refusal}
+          <RefusalBox refusal={feed.refusal} />
+        {:else if !isMeasuring}
+          <EmptyState title={chosenId === null ? 'No client has written yet' : 'This client has not written yet'} low>
             Connect a producer to <span class="mono">{model.current.facts.bootstrap}</span>.
-          </EmptyState>{/if}
+          </EmptyState>
+        {/if}
       {/snippet}
     </DataTable>
   {/if}

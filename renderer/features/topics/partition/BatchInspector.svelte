@@ -183,9 +183,9 @@
       </div>
       {#if inRecords}
         {#if value.problem}<p class="problem">{value.problem}</p>{/if}
-        {#if !value.listedAll && !value.problem}<p class="caption note">
-            The first {formatCount(value.list.length)} records are shown.
-          </p>{/if}
+        {#if !value.listedAll && !value.problem}
+          <p class="caption note">The first {formatCount(value.list.length)} records are shown.</p>
+        {/if}
       {/if}
     {/snippet}
     {#snippet second()}

@@ -86,10 +86,12 @@
 
 {#snippet inspector()}
   {#if position !== null}
-    {#key position}<BatchInspector
+    {#key position}
+      <BatchInspector
         place={{ ...segment, position }}
         onclose={() => router.setQuery({ view: 'batches', batch: null, record: null })}
-      />{/key}
+      />
+    {/key}
   {/if}
 {/snippet}
 <SplitPane
@@ -111,17 +113,20 @@
       onselect={(row) => router.setQuery({ batch: `${row.position}`, record: null })}
     >
       {#snippet empty()}
-        {#if !loadingMore}<EmptyState title="This segment is empty">
+        {#if !loadingMore}
+          <EmptyState title="This segment is empty">
             {problem ?? 'Nothing has been appended yet.'}
-          </EmptyState>{/if}
+          </EmptyState>
+        {/if}
       {/snippet}
     </DataTable>
     <div class="more">
-      {#if problem}<span class="lost truncate">{problem}</span>{:else}
+      {#if problem}
+        <span class="lost truncate">{problem}</span>
+      {:else}
         <span class="caption">
-          {plural(batches.length, 'batch', 'batches')} shown, up to {nextPosition === null
-            ? 'the end'
-            : `position ${formatCount(nextPosition)}`}
+          {plural(batches.length, 'batch', 'batches')} shown, up to
+          {nextPosition === null ? 'the end' : `position ${formatCount(nextPosition)}`}
         </span>
       {/if}
       <span class="space"></span>

@@ -259,9 +259,8 @@
 {#if lastDeletion}
   {const { before, after } = $derived(lastDeletion)}
   <p class="since" role="status">
-    Old segments were deleted since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} → {formatBytes(
-      after.bytes,
-    )}. The log begins at offset {formatCount(after.beginsAt)} now.
+    Old segments were deleted since {formatTimestamp(before.atMs)}: {formatBytes(before.bytes)} →
+    {formatBytes(after.bytes)}. The log begins at offset {formatCount(after.beginsAt)} now.
   </p>
 {/if}
 <div class="lists">
@@ -286,18 +285,19 @@
       tone={(row) => (row.fate === 'stays' ? null : 'muted')}
     >
       {#snippet empty()}
-        {#if configsResponse.value}<EmptyState
-            title={configs.compacts ? 'No closed segments yet' : 'This topic is not compacted'}
-          >
+        {#if configsResponse.value}
+          <EmptyState title={configs.compacts ? 'No closed segments yet' : 'This topic is not compacted'}>
             {configs.compacts
               ? 'Compaction works on closed segments; the active one waits for segment.bytes, segment.ms or max.compaction.lag.ms.'
               : 'With cleanup.policy=compact the last record of each key would stay. Once a segment is closed, the list shows which.'}
-          </EmptyState>{/if}
+          </EmptyState>
+        {/if}
       {/snippet}
     </DataTable>
     {#if compaction && compaction.records > compaction.sample.length}
       <p class="cap">
-        The first {formatCount(compaction.sample.length)} of {formatCount(compaction.records)} records in closed segments.
+        The first {formatCount(compaction.sample.length)} of {formatCount(compaction.records)} records in closed
+        segments.
       </p>
     {/if}
   </section>

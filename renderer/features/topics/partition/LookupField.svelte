@@ -35,9 +35,9 @@
 <form onsubmit={submit}>
   <SearchBox label="Find an offset or a time" value={text} minWidth={210} width={210} oninput={edit} />
 </form>
-{#if invalidText === text}<span role="alert">
-    Enter an offset such as 624, or a time such as 09:14:26 or 2026-03-05 09:14.
-  </span>{/if}
+{#if invalidText === text}
+  <span role="alert">Enter an offset such as 624, or a time such as 09:14:26 or 2026-03-05 09:14.</span>
+{/if}
 
 <style>
   span {

@@ -79,7 +79,8 @@
   ]}
 >
   {#snippet tabs()}
-    {#if view}<TabList
+    {#if view}
+      <TabList
         id={uid}
         label="About {topic}-{partition}"
         current={tab}
@@ -90,7 +91,8 @@
           { id: 'forecast', label: 'Retention and compaction' },
         ]}
         onchange={(id) => router.setQuery({ tab: id === firstTab ? null : id })}
-      />{/if}
+      />
+    {/if}
   {/snippet}
 
   {#snippet actions()}
@@ -109,8 +111,11 @@
 <PageBody>
   {#snippet facts()}
     {#if view}
-      {#if view.leader < 0}<span class="fact lost"><StateGlyph shape="ring" tone="lost" />no leader</span>
-      {:else}<span class="fact"><StateGlyph shape="diamond" tone="accent" />broker {view.leader} leads</span>{/if}
+      {#if view.leader < 0}
+        <span class="fact lost"><StateGlyph shape="ring" tone="lost" />no leader</span>
+      {:else}
+        <span class="fact"><StateGlyph shape="diamond" tone="accent" />broker {view.leader} leads</span>
+      {/if}
       <span class="fact">epoch <EpochMark epoch={view.leaderEpoch} /></span>
       <span class={['fact', { degraded: isUnderReplicated(view) }]}>
         ISR {isrText(view.inSyncReplicas.toSorted((a, b) => a - b))}
@@ -130,24 +135,24 @@
         <NeedsLocal title="Files are on other machines">
           Segments, indexes and epochs are read from the brokers’ directories. Kafka does not send them to clients.
         </NeedsLocal>
-      {:else if tab === 'replicas'}<ReplicasTab
-          {view}
-          answer={response.value}
-          refusal={response.refusal}
-          onreload={() => void load()}
-        />
-      {:else if tab === 'producers'}<ProducersTab {view} answer={response.value} onreload={() => void load()} />
-      {:else if tab === 'forecast'}<ForecastTab {view} />
-      {:else}<SegmentsTab {view} />{/if}
+      {:else if tab === 'replicas'}
+        <ReplicasTab {view} answer={response.value} refusal={response.refusal} onreload={() => void load()} />
+      {:else if tab === 'producers'}
+        <ProducersTab {view} answer={response.value} onreload={() => void load()} />
+      {:else if tab === 'forecast'}
+        <ForecastTab {view} />
+      {:else}
+        <SegmentsTab {view} />
+      {/if}
     </TabPanel>
     <DeleteRecordsDialog bind:open={truncateOpen} {topic} partitions={[view]} only={partition} />
     <UncleanElectionDialog bind:open={uncleanOpen} {topic} only={partition} />
   {:else}
     <EmptyState title="There is no partition {partition} of {topic}">
       The topic was deleted, or it has fewer partitions.
-      {#snippet actions()}<Button look="primary" onclick={() => router.go('topics', [topic], { tab: 'partitions' })}>
-          Show {topic}
-        </Button>{/snippet}
+      {#snippet actions()}
+        <Button look="primary" onclick={() => router.go('topics', [topic], { tab: 'partitions' })}>Show {topic}</Button>
+      {/snippet}
     </EmptyState>
   {/if}
 </PageBody>

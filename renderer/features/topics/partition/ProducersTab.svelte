@@ -71,15 +71,19 @@
 </script>
 
 {#snippet transactionCell(row: ProducerView)}
-  {#if row.currentTxnStartOffset >= 0}<Badge tone="degraded" tip="It holds back the last stable offset">
+  {#if row.currentTxnStartOffset >= 0}
+    <Badge tone="degraded" tip="It holds back the last stable offset">
       open since offset {formatCount(row.currentTxnStartOffset)}
-    </Badge>{:else}<span class="none">none open</span>{/if}
+    </Badge>
+  {:else}
+    <span class="none">none open</span>
+  {/if}
 {/snippet}
 
 <Toolbar label="Producers">
   <span class="words">
-    Last batch of each producer, with which {view.leader < 0 ? 'the leader' : `broker ${view.leader}`} detects duplicates
-    and gaps (DescribeProducers, exact)
+    Last batch of each producer, with which {view.leader < 0 ? 'the leader' : `broker ${view.leader}`} detects
+    duplicates and gaps (DescribeProducers, exact)
   </span>
   <span class="space"></span>
   <Button size="small" onclick={onreload}>Refresh</Button>

@@ -91,9 +91,11 @@
     {/each}
     <span></span>
     <div class="axis">
-      <span>{formatCount(start)}</span>{#if tailStartOffset > start}<span class="middle">
+      <span>{formatCount(start)}</span>{#if tailStartOffset > start}
+        <span class="middle">
           {formatCount(tailStartOffset)}
-        </span>{/if}<span>{formatCount(end)}</span>
+        </span>
+      {/if}<span>{formatCount(end)}</span>
     </div>
     <span class="caption">log end</span>
   </section>
@@ -109,9 +111,9 @@
       <thead>
         <tr>
           <th scope="col">Epoch</th>
-          {#each view.replicas as replica (replica.brokerId)}<th scope="col" class="end">
-              Broker {replica.brokerId} from
-            </th>{/each}
+          {#each view.replicas as replica (replica.brokerId)}
+            <th scope="col" class="end">Broker {replica.brokerId} from</th>
+          {/each}
           <th scope="col"><span class="visually-hidden">Agreement</span></th>
         </tr>
       </thead>
@@ -127,7 +129,9 @@
             </td>
           </tr>
         {:else}
-          <tr><td colspan={view.replicas.length + 2} class="none">No epochs: nothing was written yet.</td></tr>
+          <tr>
+            <td colspan={view.replicas.length + 2} class="none">No epochs: nothing was written yet.</td>
+          </tr>
         {/each}
       </tbody>
     </table>

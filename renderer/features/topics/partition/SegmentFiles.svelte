@@ -47,9 +47,13 @@
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><path d="M{from} 0V25H{to}V96" /></svg>
     {/if}
     {#if to !== null}<i style:left="{to}%"></i>{/if}
-    {#if to === null}<p>{text}</p>
-    {:else if to <= 50}<p style:margin-left="calc({to}% + 14px)">{text}</p>
-    {:else}<p class="before" style:margin-right="calc({100 - to}% + 14px)">{text}</p>{/if}
+    {#if to === null}
+      <p>{text}</p>
+    {:else if to <= 50}
+      <p style:margin-left="calc({to}% + 14px)">{text}</p>
+    {:else}
+      <p class="before" style:margin-right="calc({100 - to}% + 14px)">{text}</p>
+    {/if}
   </div>
 {/snippet}
 {#snippet entry(key: string, value: string, isUsed: boolean, lookup: LogLookup)}
@@ -61,9 +65,9 @@
 <section aria-label="Files of segment {detail.baseOffset}">
   <header>
     <span>Files named <span class="mono">{String(detail.baseOffset).padStart(20, '0')}</span></span>
-    {#if picture.mayLackEntries && segment?.isActive}<span>
-        The broker did not respond, so its newest index entries may be missing.
-      </span>{/if}
+    {#if picture.mayLackEntries && segment?.isActive}
+      <span>The broker did not respond, so its newest index entries may be missing.</span>
+    {/if}
     <span class="miss" aria-live="polite">{picture.miss}</span>
     <span class="legend"><span class="batch indexed"></span> batch with an index entry</span>
   </header>
@@ -74,9 +78,9 @@
       {@render entry(formatRecordTime(timestamp), `offset ${formatCount(offset)}`, index === timeIndex.used, {
         timestamp,
       })}
-    {:else}<p class="empty">
-        The first entry is added with that of the offset index, or when the segment closes.
-      </p>{/each}
+    {:else}
+      <p class="empty">The first entry is added with that of the offset index, or when the segment closes.</p>
+    {/each}
   </div>
   {@render step(steps.offset, timeAt, offsetAt)}
   <div class="name"><strong>.index</strong><small>{countEntries(offsetIndex)}</small></div>
@@ -85,7 +89,9 @@
       {@render entry(`offset ${formatCount(offset)}`, `byte ${formatCount(position)}`, index === offsetIndex.used, {
         offset,
       })}
-    {:else}<p class="empty">A batch gets an entry once index.interval.bytes (4 KiB by default) lie before it.</p>{/each}
+    {:else}
+      <p class="empty">A batch gets an entry once index.interval.bytes (4 KiB by default) lie before it.</p>
+    {/each}
   </div>
   {@render step(steps.log, offsetAt, scanAt)}
   <div class="name"><strong>.log</strong><small>{formatBytes(segment?.logBytes ?? null)}</small></div>
@@ -109,7 +115,9 @@
         data-tip={label}
         onclick={() => onbatch(position)}
       ></button>
-    {:else}<p class="empty">{segment?.logBytes === 0 ? 'This segment is empty.' : 'No batch could be read.'}</p>{/each}
+    {:else}
+      <p class="empty">{segment?.logBytes === 0 ? 'This segment is empty.' : 'No batch could be read.'}</p>
+    {/each}
   </div>
   <footer>
     {#if batches[0]}
@@ -122,8 +130,11 @@
     {/if}
     <p aria-live="polite" style:left="{foundAt ?? 0}%" style:translate="-{foundAt ?? 0}%">
       {#if found}
-        {#if picture.lookup && 'offset' in picture.lookup && picture.lookup.offset < found.offset}That offset was
-          removed. The next is{:else}Offset{/if}
+        {#if picture.lookup && 'offset' in picture.lookup && picture.lookup.offset < found.offset}
+          That offset was removed. The next is
+        {:else}
+          Offset
+        {/if}
         {formatCount(found.offset)}, at {formatRecordTime(found.timestamp)}
       {/if}
     </p>

@@ -89,10 +89,13 @@
     onchange={(value) =>
       value === 'batches'
         ? showTable(picture?.detail?.found?.position)
-        : router.setQuery({ ...closedBatch, view: null })}
+        : router.setQuery({ ...closedBatch, view: null })
+    }
   />
 </Toolbar>
-{#if log.refusal}<div class="refused"><RefusalBox refusal={log.refusal} /></div>{/if}
+{#if log.refusal}
+  <div class="refused"><RefusalBox refusal={log.refusal} /></div>
+{/if}
 {#if picture?.detail}
   <SegmentRow
     {picture}

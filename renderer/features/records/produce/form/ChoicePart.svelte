@@ -59,9 +59,11 @@
     value={`${index}`}
     onchange={({ currentTarget }) => choose(Number(currentTarget.value))}
   >
-    {#if index < 0}<option value="-1" disabled>
+    {#if index < 0}
+      <option value="-1" disabled>
         {value === undefined ? (absent ?? 'Choose') : 'none of these'}
-      </option>{/if}
+      </option>
+    {/if}
     {#each options as each, position (position)}<option value={`${position}`}>{each.words}</option>{/each}
   </select>
   {#if option !== undefined}

@@ -81,7 +81,8 @@
       aria-label={label}
       aria-invalid={isInvalid}
       value={inputText}
-      oninput={({ currentTarget }) => handleInput(currentTarget.value)}></textarea>
+      oninput={({ currentTarget }) => handleInput(currentTarget.value)}
+    ></textarea>
   {:else}
     <input
       type="text"

@@ -71,7 +71,9 @@
   {#if value.length > shownMax}
     <Button size="small" onclick={() => (shownMax *= 4)}>Show more of {formatCount(value.length)} items</Button>
   {/if}
-  <span><Button size="small" onclick={() => void addAt(value.length)}><Plus size={13} /> Item of {label}</Button></span>
+  <span>
+    <Button size="small" onclick={() => void addAt(value.length)}><Plus size={13} /> Item of {label}</Button>
+  </span>
 </div>
 
 <style>

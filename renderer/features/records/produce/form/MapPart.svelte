@@ -71,7 +71,9 @@
     </div>
   {/each}
   {#if taken !== null}<span class="lost" role="alert">The entry “{taken}” already exists.</span>{/if}
-  <span><Button size="small" onclick={add}><Plus size={13} /> Entry of {label}</Button></span>
+  <span>
+    <Button size="small" onclick={add}><Plus size={13} /> Entry of {label}</Button>
+  </span>
 </div>
 
 <style>

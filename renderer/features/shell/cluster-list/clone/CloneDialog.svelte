@@ -108,7 +108,8 @@
       <RefusalBox refusal={preview.refusal} onretry={loadPreview} />
     {:else}
       <p class="wide" role="status">
-        {#if preview.value === null || !isPreviewCurrent}Reading {workspace.name}…
+        {#if preview.value === null || !isPreviewCurrent}
+          Reading {workspace.name}…
         {:else}
           {describeCloneContents(preview.value)}.
           {#if preview.value.isReduced}The source is too large for one machine, so the clone is reduced.{/if}
@@ -121,9 +122,13 @@
       </div>
     {/if}
     <ChoiceField label="Records" choices={slices} value={slice} onchange={(value) => (slice = value)} />
-    {#if slice === 'count'}<NumberField label="Records per topic" min={1} required bind:value={count} />
-    {:else if slice === 'time'}<NumberField label="Hours back" min={0} step="any" required bind:value={hours} />
-    {:else}<div></div>{/if}
+    {#if slice === 'count'}
+      <NumberField label="Records per topic" min={1} required bind:value={count} />
+    {:else if slice === 'time'}
+      <NumberField label="Hours back" min={0} step="any" required bind:value={hours} />
+    {:else}
+      <div></div>
+    {/if}
     {#if withRecords}
       <Field label="Filter" hint="e.g. value.amount > 100">
         {#snippet control(props)}

@@ -20,7 +20,9 @@
                 <summary>{describeCloneDifference(note, shownSubjectsMax)}</summary>
                 {note.subjects.slice(shownSubjectsMax).join(', ')}
               </details>
-            {:else}{describeCloneDifference(note)}{/if}
+            {:else}
+              {describeCloneDifference(note)}
+            {/if}
           </li>
         {/each}
       </ul>

@@ -53,7 +53,8 @@
   width={600}
 >
   <DialogForm {...action} onclose={() => workspaceActions.close()} close="Close">
-    {#if request.refusal !== null}<RefusalBox refusal={request.refusal} onretry={load} />
+    {#if request.refusal !== null}
+      <RefusalBox refusal={request.refusal} onretry={load} />
     {:else if job?.state === 'running'}
       {const { text, done, total } = $derived(job.progress)}
       <ProgressBar label="Clone progress" {done} of={total} {text} oncancel={cancel} />
@@ -62,25 +63,17 @@
       <p role="alert">{job.problem}</p>
       {#if job.canResume && job.needs?.secret}
         <Field label="Secret" hint="the same as at the start">
-          {#snippet control(props)}<input
-              {...props}
-              type="password"
-              autocomplete="off"
-              required
-              bind:value={secret}
-            />{/snippet}
+          {#snippet control(props)}
+            <input {...props} type="password" autocomplete="off" required bind:value={secret} />
+          {/snippet}
         </Field>
         <p class="note">The masking secret was not saved. If it was a random one, delete this clone and clone again.</p>
       {/if}
       {#if job.canResume && job.needs?.expression}
         <Field label="Filter" hint="the same as at the start">
-          {#snippet control(props)}<input
-              {...props}
-              class="mono"
-              spellcheck="false"
-              required
-              bind:value={expression}
-            />{/snippet}
+          {#snippet control(props)}
+            <input {...props} class="mono" spellcheck="false" required bind:value={expression} />
+          {/snippet}
         </Field>
       {/if}
     {:else if job?.state === 'complete'}
