@@ -25,7 +25,7 @@ export default {
     'tests/campaigns/systems/socket-owners-probe.ts',
     'tests/campaigns/compatibility/clients/*/client.mjs',
     'tests/campaigns/compatibility/programs/serializers/clients/*.mjs',
-    'tests/processes/*.mjs',
+    'tests/processes/*/*.mjs',
     'tests/campaigns/probe/programs/**/*.mjs',
     'tests/campaigns/producer-fixes/clients/*.mjs',
     'tests/campaigns/random-drills/{worker.ts,*.cjs}',

@@ -21,10 +21,10 @@ const onNode = {
 };
 
 /** These files need what Windows lacks: a shell script in place of Electron, and `--plaintext closed`. */
-const unixOnlyFiles = ['build/starting/start.slow.test.ts', 'tests/processes/other-accounts.test.ts'];
+const unixOnlyFiles = ['build/starting/start.slow.test.ts', 'tests/processes/security/other-accounts.test.ts'];
 const exclude = [...defaultExclude, ...(process.platform === 'win32' ? unixOnlyFiles : [])];
 
-const unitFolders = '{main,app,build,tests/conformance,tests/fuzz,tests/interruptions,tests/reading,tests/scenarios}';
+const unitFolders = '{main,app,build,tests/in-process}';
 /** The one simulation of the quick tier, which checks that a seed repeats exactly. */
 const quickSimulation = 'tests/simulation/simulation.test.ts';
 
@@ -93,7 +93,7 @@ export default defineConfig({
         test: {
           ...onNode,
           name: 'simulation',
-          include: ['tests/{simulation,simulated-drills}/**/*.test.ts'],
+          include: ['tests/simulation/**/*.test.ts'],
           exclude: [...exclude, quickSimulation],
           testTimeout: 120_000,
         },

@@ -95,7 +95,7 @@ jobs:
         run: npx playwright test --project=electron electron-installed.spec.ts --output=test-results/installed
       - name: Run the tests of highwater run on the installed app's command
         if: ${{ !cancelled() && env.HIGHWATER_TESTED_COMMAND != '' }}
-        run: npx vitest run --project processes tests/processes/run.test.ts
+        run: npx vitest run --project processes tests/processes/terminal/run.test.ts
       - name: Start the AppImage without libfuse2
         if: ${{ !cancelled() && steps.installer.outcome == 'success' && runner.os == 'Linux' }}
         run: |

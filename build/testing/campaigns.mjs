@@ -43,11 +43,11 @@ export const campaigns = {
     summary: 'reading and writing records with any schemas, in the terminal and the app',
   },
   'default-steps': {
-    file: 'tests/simulated-drills/run-default-steps.ts',
+    file: 'tests/campaigns/simulated-drills/default-steps.ts',
     summary: 'every pair of the builder’s default steps in the simulation',
   },
   branches: {
-    file: 'tests/simulated-drills/run-what-ifs.ts',
+    file: 'tests/campaigns/simulated-drills/what-ifs.ts',
     summary: 'simulated branches of drills against real brokers',
   },
   browsers: { file: 'tests/campaigns/browsers/run.ts', summary: 'the app in WebKit and Firefox' },
@@ -58,7 +58,10 @@ export const campaigns = {
   },
   clients: { file: 'tests/campaigns/compatibility/run.ts', summary: "third-party clients and Kafka's own tools" },
   clone: { file: 'tests/campaigns/clone/run.ts', summary: 'masked clones of Apache Kafka' },
-  conformance: { file: 'tests/conformance/run.ts', summary: 'codecs and logs against bytes that Kafka wrote' },
+  conformance: {
+    file: 'tests/campaigns/in-process/conformance.ts',
+    summary: 'codecs and logs against bytes that Kafka wrote',
+  },
   compose: { file: 'tests/campaigns/compose/run.ts', summary: 'services in containers, on a real engine' },
   connect: { file: 'tests/campaigns/connect/run.ts', summary: 'the Connectors screen against Kafka Connect workers' },
   differ: {
@@ -70,19 +73,19 @@ export const campaigns = {
     summary: 'the drill library on Highwater and on Apache Kafka, side by side',
   },
   opponent: {
-    file: 'tests/simulated-drills/opponent/run.ts',
+    file: 'tests/campaigns/simulated-drills/opponent.ts',
     summary: 'random sequences of failures against Find what breaks it',
   },
   'opponent-families': {
-    file: 'tests/simulated-drills/opponent/remove-families.ts',
+    file: 'tests/campaigns/simulated-drills/opponent-families.ts',
     summary: 'whether the opponent notices each missing family of sequences',
   },
   explore: {
-    file: 'tests/simulated-drills/run-search.ts',
+    file: 'tests/campaigns/simulated-drills/search.ts',
     summary: 'the search for harmful failures against the check and real brokers',
   },
   faults: { file: 'tests/campaigns/faults/run.ts', summary: 'random faults on real brokers under load' },
-  fuzz: { file: 'tests/fuzz/run.ts', summary: 'malformed input for every parser and decoder' },
+  fuzz: { file: 'tests/campaigns/in-process/fuzz.ts', summary: 'malformed input for every parser and decoder' },
   'kafka-opens': {
     file: 'tests/campaigns/compatibility/kafka-opens/run.ts',
     summary: 'data directories shared with Kafka',
@@ -102,27 +105,33 @@ export const campaigns = {
   },
   layout: { file: 'tests/campaigns/screenshots/layout.ts', summary: 'clipped text on every screen' },
   interruptions: {
-    file: 'tests/interruptions/run.ts',
+    file: 'tests/campaigns/in-process/interruptions.ts',
     summary: 'ends every operation on a cluster at each of its disk writes, and runs every pair from two processes',
   },
   'hard-seeds': {
-    file: 'tests/simulation/statements/find-hard-seeds.ts',
+    file: 'tests/campaigns/simulation/hard-seeds.ts',
     summary: 'new seeds for rare situations that no longer occur',
   },
   inputs: {
-    file: 'tests/simulation/inputs/run.ts',
+    file: 'tests/campaigns/simulation/inputs.ts',
     summary: 'how often harmless services are accused of inputs without a result, and how often harmful ones are found',
   },
   'long-use': {
     file: 'tests/campaigns/long-use/run.ts',
     summary: 'one app through half an hour of failures, beside kafkajs',
   },
-  mutations: { file: 'tests/simulation/mutations.ts', summary: 'deliberate bugs that the simulation must find' },
+  mutations: {
+    file: 'tests/campaigns/simulation/mutations.ts',
+    summary: 'deliberate bugs that the simulation must find',
+  },
   'on-call': {
-    file: 'tests/simulated-drills/on-call/run.ts',
+    file: 'tests/campaigns/simulated-drills/on-call.ts',
     summary: 'every on-call exercise with its fix, with no action and with shortcuts',
   },
-  package: { file: 'tests/package/run.ts', summary: 'the tarball, the git install and the single executable' },
+  package: {
+    file: 'tests/campaigns/package/run.ts',
+    summary: 'the tarball, the git install and the single executable',
+  },
   pictures: {
     file: 'tests/campaigns/screenshots/run.ts',
     args: ['--retake', '--to', 'docs/images', '--theme', 'dark'],
@@ -163,11 +172,11 @@ export const campaigns = {
     summary: 'every bundled drill beside a topic with one replica and a live producer',
   },
   'simulated-drills': {
-    file: 'tests/simulated-drills/run-generated.ts',
+    file: 'tests/campaigns/simulated-drills/generated.ts',
     summary: 'verdicts, captions and blamed settings of simulated drills against a witness',
   },
   'simulated-library': {
-    file: 'tests/simulated-drills/run-library.ts',
+    file: 'tests/campaigns/simulated-drills/library.ts',
     summary: 'the drill library in the simulation, on many seeds',
   },
   results: {
@@ -184,21 +193,24 @@ export const campaigns = {
     summary: 'every client snippet, and the safe ones through a failover',
   },
   statements: {
-    file: 'tests/simulation/statements/run.ts',
+    file: 'tests/campaigns/simulation/statements.ts',
     summary: "the results of failures against the simulation's truth",
   },
-  simulate: { file: 'tests/simulation/run.ts', summary: 'whole clusters in one process under seeded faults' },
+  simulate: {
+    file: 'tests/campaigns/simulation/simulate.ts',
+    summary: 'whole clusters in one process under seeded faults',
+  },
   'slow-stop': { file: 'tests/campaigns/benchmarks/slow-stop/run.ts', summary: 'a shutdown on a slow disk' },
   suites: {
     file: 'tests/campaigns/suites/run.ts',
     summary: 'the examples for pytest, Go, JUnit, Spring, Vitest and Jest',
   },
   'true-screens': {
-    file: 'tests/simulated-drills/screens/run.ts',
+    file: 'tests/campaigns/simulated-drills/true-screens.ts',
     summary: 'cards, lanes, figures and headlines of simulated failures, compared with the clients at every frame',
   },
   sweeps: {
-    file: 'tests/simulated-drills/run-sweeps.ts',
+    file: 'tests/campaigns/simulated-drills/sweeps.ts',
     summary: 'all what-ifs, full searches, long scenarios and recorded probes, which every release runs',
   },
   systems: { file: 'tests/campaigns/systems/run.ts', summary: 'behavior that differs between operating systems' },

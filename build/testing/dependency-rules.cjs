@@ -170,7 +170,7 @@ module.exports = {
       'witnesses-do-not-import-what-they-check',
       'A witness that computes a figure with the product’s own code accepts every error in that code. Derive it from the events.',
       {
-        path: '^tests/simulat(ion|ed-drills)/.*(check-[^/]+|witness|journal-facts)\\.ts$',
+        path: '^tests/simulation/.*(check-[^/]+|witness|journal-facts)\\.ts$',
         // This file compares the claims from two sets of evidence with each other, and not with the truth.
         pathNot: [tests, '^tests/simulation/statements/check-claims\\.ts$'],
       },

@@ -27,7 +27,6 @@ const stages = {
         'app',
         'renderer',
         'tests/simulation',
-        'tests/simulated-drills',
       ],
       inBackground,
     ),

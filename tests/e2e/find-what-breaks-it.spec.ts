@@ -1,5 +1,5 @@
 // Searches for the failures that harm a topic, plays one of them, and applies the fix. The searches of topics simulate
-// only a sample of their sequences, because tests/simulated-drills tests the verdicts. A drill's search runs in full.
+// only a sample of their sequences, because tests/simulation/drills tests the verdicts. A drill's search runs in full.
 
 import { expect, type Page } from '@playwright/test';
 import { startMockService } from '../../main/check/mock-service.test-kit.ts';

@@ -8,7 +8,7 @@ import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { test } from '../support/ui-cluster.ts';
 
-const service = fileURLToPath(new URL('../processes/probed-service.mjs', import.meta.url));
+const service = fileURLToPath(new URL('../processes/probe/probed-service.mjs', import.meta.url));
 
 test('injecting faults into a buggy program finds a delivery violation, which can be replayed and saved as a drill', async ({
   oneBrokerApp,

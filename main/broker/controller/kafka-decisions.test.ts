@@ -3,7 +3,7 @@
 
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readMetadata } from '../../../tests/conformance/metadata/metadata-log.ts';
+import { readMetadata } from '../../../tests/in-process/conformance/metadata/metadata-log.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
@@ -13,7 +13,7 @@ import { controllerView } from './decision.test-kit.ts';
 import { processBrokerHeartbeat, fenceBroker, registerBroker } from './cluster-control.ts';
 import type { ControllerDecisionContext } from './decision.ts';
 
-const directory = 'tests/conformance/vectors/datadir';
+const directory = 'tests/in-process/conformance/vectors/datadir';
 const clusterId = 'any';
 
 function viewOf(image: MetadataImage): ControllerDecisionContext {

@@ -1,7 +1,7 @@
 // Tests that the guarantee checks and measures of a drill allow for compaction, against one simulated broker.
 
 import { expect, test } from 'vitest';
-import { singleBrokerSettings } from '../../../tests/fuzz/answers/single-broker.ts';
+import { singleBrokerSettings } from '../../../tests/in-process/fuzz/answers/single-broker.ts';
 import { clientPortOf } from '../../../tests/simulation/ports.ts';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';

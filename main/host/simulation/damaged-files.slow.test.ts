@@ -1,5 +1,5 @@
 // Damages and deletes each file of a stopped cluster in turn, follows the advice of the next start, and compares the data.
-// tests/processes/data-folder.test.ts does the same for the files that only a real engine writes.
+// tests/processes/clusters/data-folder.test.ts does the same for the files that only a real engine writes.
 
 import { expect, test } from 'vitest';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';

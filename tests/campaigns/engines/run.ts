@@ -21,7 +21,7 @@ import { findDrillEngineProblem } from '../../../main/drills/planning/drill-engi
 import { DrillLibrary } from '../../../main/drills/drill-library.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { findProjectRoot } from '../benchmarks/clusters/cluster.ts';
-import { planRemedy } from '../../simulated-drills/library.ts';
+import { planRemedy } from '../../simulation/drills/library/library.ts';
 import { requirePositiveNumber } from '../../support/campaign-options.ts';
 import { writeFiguresToReport } from '../../support/reports.ts';
 import { explanations } from './explanations.ts';

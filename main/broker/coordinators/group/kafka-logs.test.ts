@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { readTarGz } from '../../../../tests/conformance/log/tar.ts';
+import { readTarGz } from '../../../../tests/in-process/conformance/log/tar.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { coordinatorPartition } from '../../../core/partitions/partitioning.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
@@ -11,7 +11,7 @@ import { GroupHarness } from '../coordinators.test-kit.ts';
 import type { GroupOffsetFetchResult } from './group-coordinator.ts';
 
 async function load(groupId: string): Promise<GroupHarness> {
-  const archive = 'tests/conformance/vectors/datadir/clean-node-1.tar.gz';
+  const archive = 'tests/in-process/conformance/vectors/datadir/clean-node-1.tar.gz';
   const directory = `__consumer_offsets-${coordinatorPartition(groupId, 50)}/`;
   const harness = new GroupHarness();
   for (const { name, bytes } of readTarGz(readFileSync(archive))) {

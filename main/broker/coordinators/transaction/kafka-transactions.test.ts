@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readTarGz } from '../../../../tests/conformance/log/tar.ts';
+import { readTarGz } from '../../../../tests/in-process/conformance/log/tar.ts';
 import { transactionCoordinatorRecords } from '../../../wire/protocol/messages/transaction-coordinator-records.ts';
 import { iterateBatches } from '../../../wire/records/record-batch.ts';
 import { readBatchRecords } from '../../../wire/records/record.ts';
@@ -19,7 +19,7 @@ import {
 import { transactionMetadataFromRecord, transactionRecord } from './transaction-records.ts';
 import { TransactionHarness } from './transactions.test-kit.ts';
 
-const logs = readTarGz(readFileSync('tests/conformance/vectors/datadir/clean-node-1.tar.gz')).filter(
+const logs = readTarGz(readFileSync('tests/in-process/conformance/vectors/datadir/clean-node-1.tar.gz')).filter(
   ({ name, bytes }) => name.includes('/__transaction_state-') && name.endsWith('.log') && bytes.length > 0,
 );
 

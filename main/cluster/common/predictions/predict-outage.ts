@@ -1,5 +1,5 @@
 // Predicts what stops when brokers or racks go down. The Check screen, `highwater check --without` and the previews of
-// local faults all use this calculation, and tests/simulation/outage-prediction.test.ts compares it with a simulated
+// local faults all use this calculation, and tests/simulation/predictions/outage-prediction.test.ts compares it with a simulated
 // cluster.
 
 import type { OutageTarget } from '../../../contract/outage-views.ts';

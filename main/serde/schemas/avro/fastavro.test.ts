@@ -1,4 +1,4 @@
-// Reads values that fastavro wrote for generated schemas, and encodes them again. tests/conformance/fastavro-cases.py
+// Reads values that fastavro wrote for generated schemas, and encodes them again. tests/in-process/conformance/fastavro-cases.py
 // writes the fixture.
 
 import { readFileSync } from 'node:fs';

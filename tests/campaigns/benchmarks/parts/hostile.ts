@@ -11,7 +11,7 @@ import { listOffsetsApi } from '../../../../main/wire/protocol/messages/list-off
 import { produceApi } from '../../../../main/wire/protocol/messages/produce.ts';
 import type { Api, Encodable } from '../../../../main/wire/protocol/schema.ts';
 import { buildBatch } from '../../../../main/wire/records/batch-builder.ts';
-import { mutateBytes } from '../../../fuzz/mutate.ts';
+import { mutateBytes } from '../../../in-process/fuzz/mutate.ts';
 import type { NodeAddress } from '../clusters/cluster.ts';
 import { pause } from '../clusters/cluster.ts';
 import { measureLongestResponseWaitMs, openSocket } from '../load/bystander.ts';

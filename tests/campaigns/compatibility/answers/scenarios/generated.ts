@@ -1,8 +1,8 @@
 // Generates random requests from the protocol schemas and a seed. Highwater and Kafka receive the same requests in the
 // same order, apart from the topic ids, which each cluster assigns itself.
 
-import { pickRandom } from '../../../../fuzz/fuzz-target.ts';
-import { generateRandomStruct, type RealisticFieldValues } from '../../../../fuzz/schema-values.ts';
+import { pickRandom } from '../../../../in-process/fuzz/fuzz-target.ts';
+import { generateRandomStruct, type RealisticFieldValues } from '../../../../in-process/fuzz/schema-values.ts';
 import { listKafkaAdvertisedVersions, ApiKey } from '../../../../../main/wire/protocol/api-keys.ts';
 import { ErrorCode } from '../../../../../main/wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../../../main/wire/protocol/messages/init-producer-id.ts';

@@ -1,7 +1,7 @@
 // Support for random sequences of client actions. Every choice depends only on the seed and on earlier responses, so
 // two clusters that behave alike are tested with the same actions.
 
-import { pickRandom } from '../../../../fuzz/fuzz-target.ts';
+import { pickRandom } from '../../../../in-process/fuzz/fuzz-target.ts';
 import type { Random } from '../../../../../main/runtime/runtime.ts';
 import { seededRandom } from '../../../../../main/runtime/simulated/seeded-random.ts';
 import type { ClusterSetup } from '../settings.ts';
