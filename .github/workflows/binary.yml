@@ -30,7 +30,9 @@ jobs:
       - run: npm run binary
       - name: Run a drill with the executable
         shell: bash
-        run: release/highwater-${{ matrix.name }}${{ matrix.extension }} drill run leader-crash
+        run: |
+          release/highwater-${{ matrix.name }}${{ matrix.extension }} drill run leader-crash --junit drill.xml
+          grep -q '<testcase' drill.xml
       - uses: actions/upload-artifact@v6
         with:
           name: packages-binary-${{ matrix.name }}

@@ -48,4 +48,5 @@ if (namesScript && scriptIndex > 0) {
 }
 const [script, ...rest] = namesScript ? args.slice(scriptIndex) : [join(unpackIfNeeded(), 'dist/cli/main.js'), ...args];
 process.argv = [executable, script, ...rest];
-createRequire(script)(script.replace(/\.js$/, '.cjs'));
+// Load the launcher. The bundle beside it would only export the embeddable API.
+createRequire(script)(script);
