@@ -3,6 +3,7 @@
 
 import { BrowserWindow, dialog, screen } from 'electron';
 import { pageOrigin } from './app-protocol.ts';
+import { afterFirstPaint } from './first-paint.ts';
 import {
   windowPlacementToSave,
   defaultWindowSize,
@@ -10,8 +11,6 @@ import {
   minWindowSize,
   type WindowPlacement,
 } from './window-bounds.ts';
-
-const firstPaintMsMax = 5000;
 
 /**
  * A second renderer crash within this interval suggests a crash loop, so the app prompts the user before reloading
@@ -61,17 +60,12 @@ export class AppWindow {
     });
     this.#window = window;
     this.#address = address;
-    const show = (): void => {
-      clearTimeout(showTimer);
-      window.off('ready-to-show', show);
+    afterFirstPaint(window, () => {
       if (window.isDestroyed()) return;
       // maximize() also shows the window, so call it only after the page has rendered.
       if (placement?.maximized === true) window.maximize();
       window.show();
-    };
-    // On Wayland, Electron may never emit the event for a hidden window.
-    const showTimer = setTimeout(show, firstPaintMsMax).unref();
-    window.once('ready-to-show', show);
+    });
     // The window title shows the cluster's status. Do not let the page's title overwrite it.
     window.on('page-title-updated', (event) => event.preventDefault());
     window.on('close', () => onClose(windowPlacementToSave(window, bounds)));

@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { buildElectronBuilderOptions, dropEmptySigningVariables } from './package.mjs';
 import { extractReleaseNotes } from './release-notes.mjs';
 
@@ -28,4 +30,12 @@ test("release notes are the version's section of the changelog", () => {
   expect(extractReleaseNotes(changelog, '0.2.0')).toBe('### Added\n\n- this\n');
   expect(() => extractReleaseNotes(changelog, '0.1.0')).toThrow('no section "## 0.1.0"');
   expect(() => extractReleaseNotes(changelog, '0.2')).toThrow('no section');
+});
+
+test('the Debian package adds libatomic to the dependencies of Electron, and the manual names it too', () => {
+  const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+  const { deb } = parse(read('electron-builder.yml')) as { deb: { fpm: string[]; depends?: string[] } };
+  expect(deb.fpm.join(' ')).toContain('--depends libatomic1');
+  expect(deb.depends).toBeUndefined();
+  expect(read('docs/guides/start.md')).toContain('libatomic1');
 });

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { findElectronBinary } from './electron-binary.mjs';
 import { downloadElectron } from './electron-download.mjs';
 import { installDependenciesIfNeeded } from './install.mjs';
+import { explainSandboxFailure } from './sandbox-advice.mjs';
 import { isBuildCurrent } from '../building/build-record.mjs';
 import { root } from '../root.mjs';
 
@@ -76,10 +77,13 @@ function openBrowser() {
 async function openDesktop() {
   const { ELECTRON_RUN_AS_NODE: _, ...environment } = process.env;
   const startedAtMs = performance.now();
-  const ended = await run(findElectronBinary(), [root, ...args], environment);
+  const binary = findElectronBinary();
+  const ended = await run(binary, [root, ...args], environment);
   const isBroken = ended.signal !== null || ended.code >= 126;
   if (!isBroken || isShuttingDown || performance.now() - startedAtMs > startupFailureWindowMs) return ended;
-  console.error('Opening the browser: Electron exited immediately; see its messages above.');
+  const switches = args.filter((each) => each === noSandboxFlag);
+  const advice = explainSandboxFailure(binary, switches, environment);
+  console.error(`Opening the browser: ${advice ?? 'Electron exited immediately; see its messages above.'}`);
   return openBrowser();
 }
 

@@ -3,7 +3,18 @@
 
 import { createHash } from 'node:crypto';
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -63,6 +74,7 @@ function prepareCheckout(text: string): void {
   archive = buildUncompressedZip([
     { name: 'version', text: version },
     { name: binaryName, text, isExecutable: true },
+    { name: join(dirname(binaryName), 'chrome-sandbox'), text: '', isExecutable: true },
     { name: 'resources.pak', text: 'x'.repeat(3_000_000) },
   ]);
   const name = `electron-v${version}-${process.platform}-${process.arch}.zip`;
@@ -211,4 +223,15 @@ test('falls back to the browser if requested, if there is no display, or if Elec
   expect(requests).toHaveLength(0);
   prepareCheckout('#!/bin/sh\necho "no sandbox" >&2\nkill -ABRT $$\n');
   expect(await start()).toMatch(/no sandbox\nOpening the browser: Electron exited immediately[^]*browser: /);
+});
+
+test('prints the commands that enable the sandbox if Chromium rejects its helper, and runs neither', async () => {
+  const message = 'The SUID sandbox helper binary was found, but is not configured correctly.';
+  prepareCheckout(`#!/bin/sh\necho "${message}" >&2\nkill -TRAP $$\n`);
+  const output = await start();
+  const helper = realpathSync(join(root, 'node_modules/electron/dist', dirname(binaryName), 'chrome-sandbox'));
+  expect(output).toMatch(/Opening the browser: Electron cannot start Chromium's sandbox.*denies user namespaces/);
+  expect(output).toContain(`  sudo chown root '${helper}'\n  sudo chmod 4755 '${helper}'\nbrowser: `);
+  const setuidBit = 0o4000;
+  expect(statSync(helper).mode & setuidBit).toBe(0);
 });
