@@ -1,4 +1,4 @@
-# Runs the test suite on Linux, macOS and Windows and on three versions of Node.js, and the platform-dependent checks.
+# Runs the test suite on Linux, macOS and Windows, and the platform-dependent checks.
 # The runners are pinned, because Playwright refuses to install Chromium on a system that it does not know yet.
 name: Test
 on:
