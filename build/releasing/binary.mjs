@@ -5,25 +5,14 @@
 // libraries that it needs would be missing on other machines.
 import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import {
-  chmodSync,
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, sep } from 'node:path';
 import { serialize } from 'node:v8';
 import { gzipSync } from 'node:zlib';
-import { inject } from 'postject';
 import { root } from '../root.mjs';
 import { removeWindowsSignature } from './windows-executable.mjs';
 
-const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 const isWindows = process.platform === 'win32';
 const isMac = process.platform === 'darwin';
 const excludedFiles = /\.(map|bytecode|ts|mts|cts|md)$/;
@@ -43,7 +32,8 @@ function listFiles(/** @type {string} */ folder) {
   });
 }
 
-if (!readFileSync(process.execPath).includes(fuse)) {
+// `--build-sea` needs the LIEF library, which some distributions leave out of Node.js.
+if (!process.config.variables.single_executable_application || !process.config.variables.node_use_lief) {
   console.error(`${process.execPath} cannot be made into a single executable. Use Node.js from https://nodejs.org.`);
   process.exit(1);
 }
@@ -76,25 +66,20 @@ try {
   const assets = { id: join(workDir, 'id'), files: join(workDir, 'files') };
   writeFileSync(assets.id, id);
   writeFileSync(assets.files, files);
+  const target = join(root, 'release', `highwater-${process.platform}-${process.arch}${isWindows ? '.exe' : ''}`);
   const config = {
     main: join(root, 'build/releasing/binary-main.cjs'),
-    output: join(workDir, 'blob'),
+    executable: isWindows ? join(workDir, 'unsigned.exe') : process.execPath,
+    output: target,
     disableExperimentalSEAWarning: true,
     assets,
   };
+  if (isWindows) writeFileSync(config.executable, removeWindowsSignature(readFileSync(process.execPath)));
   writeFileSync(join(workDir, 'config.json'), JSON.stringify(config));
-  execFileSync(process.execPath, ['--experimental-sea-config', join(workDir, 'config.json')], { stdio: 'inherit' });
-  const target = join(root, 'release', `highwater-${process.platform}-${process.arch}${isWindows ? '.exe' : ''}`);
   mkdirSync(dirname(target), { recursive: true });
   rmSync(target, { force: true });
-  copyFileSync(process.execPath, target);
-  chmodSync(target, 0o755);
-  // Injecting the files invalidates the executable's code signature. Remove the signature now and sign again
-  // afterwards, because Apple silicon runs only signed code.
-  if (isMac) execFileSync('codesign', ['--remove-signature', target]);
-  if (isWindows) writeFileSync(target, removeWindowsSignature(readFileSync(target)));
-  const options = { sentinelFuse: fuse, ...(isMac ? { machoSegmentName: 'NODE_SEA' } : {}) };
-  await inject(target, 'NODE_SEA_BLOB', readFileSync(config.output), options);
+  execFileSync(process.execPath, ['--build-sea', join(workDir, 'config.json')], { stdio: 'inherit' });
+  // Node removes its own signature from the copy, and Apple silicon runs only signed code.
   if (isMac) execFileSync('codesign', ['--sign', '-', target]);
   console.log(`${relative(root, target)}: ${(readFileSync(target).length / 1e6).toFixed(0)} MB`);
 } finally {
