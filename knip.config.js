@@ -15,7 +15,6 @@ export default {
     'build/action/action.mjs',
     'build/starting/electron-installer-hooks.mjs',
     'build/testing/{dependency-rules.cjs,json-reporter.ts,playwright-cpu-time.ts,vitest-cpu-time.mjs}',
-    'build/typescript/*.mjs',
     'renderer/dev/serve.ts',
     'renderer/{report-player,playable-page}.ts',
     'tests/campaigns/benchmarks/schema-registry.ts',

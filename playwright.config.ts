@@ -3,15 +3,11 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { findElectronBinary } from './build/starting/electron-binary.mjs';
+import './build/testing/compile-cache.mjs';
 import { nameWorkerProcess } from './build/testing/playwright-cpu-time.ts';
-import { registerTypeScript } from './build/typescript/hooks.mjs';
 import { chromiumLaunchOptions } from './tests/support/chromium.ts';
 import './tests/support/kafkajs-idle-timer.mjs';
 
-// Compile the app's modules with the same hooks as Vitest, to reuse their cached output. Playwright's own compiler
-// would need half a minute of CPU time.
-const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
-registerTypeScript(folders);
 nameWorkerProcess();
 
 /** The spec can package the app only for Linux. Elsewhere it needs an installed app. */
@@ -19,6 +15,8 @@ const canTestPackagedApp = process.platform === 'linux' || process.env['HIGHWATE
 
 export default defineConfig({
   testDir: 'tests/e2e',
+  // Node loads every file itself. Playwright's own compiler would need half a minute of CPU time.
+  build: { external: ['**/*'] },
   outputDir: 'test-results/e2e',
   // A page with its cluster keeps a core busy, and the other half of the cores is for the stages beside this one.
   workers: Math.min(2, Math.ceil(availableParallelism() / 2)),

@@ -15,7 +15,7 @@ const setupFiles = ['./build/testing/vitest-cpu-time.mjs'];
  */
 const onNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  execArgv: [...testNodeFlags, '--import', new URL('./build/typescript/register.mjs', import.meta.url).href],
+  execArgv: [...testNodeFlags, '--import', new URL('./build/testing/compile-cache.mjs', import.meta.url).href],
   isolate: false,
   setupFiles,
 };

@@ -24,6 +24,5 @@ const [inBundles] = await Promise.all([
 if (isPackage) (await import('./declarations.mjs')).writeDeclarations(root);
 else await writeBytecode(root);
 writeLicenses(root, [...inBundles, ...rendererModules], join(root, 'dist/THIRD-PARTY-LICENSES.txt'));
-await import('../typescript/register.mjs');
 await (await import('./playable-drills.ts')).writeLeadingDrillsPage(join(root, 'dist'));
 if (!isPackage) recordBuild(inputsId);

@@ -40,7 +40,7 @@ async function start() {
           ...clusterPortArgs,
           ...args,
         ]
-      : ['--import', './build/typescript/register.mjs', 'renderer/dev/serve.ts', scenario, String(enginePort)];
+      : ['renderer/dev/serve.ts', scenario, String(enginePort)];
   const child = spawn(process.execPath, command, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
   engine = child;
   return new Promise((resolve, reject) => {

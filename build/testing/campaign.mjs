@@ -4,7 +4,6 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { root } from '../root.mjs';
 import { campaigns } from './campaigns.mjs';
 
@@ -24,8 +23,8 @@ if (name === undefined || isHelp(name)) {
   console.log(comment.replaceAll(/^\/\/ ?/gm, '').trimEnd());
 } else {
   const { file, args: fixedArgs = [] } = campaigns[name];
-  const loader = pathToFileURL(join(root, 'build/typescript/register.mjs')).href;
-  const child = spawn(process.execPath, ['--import', loader, join(root, file), ...fixedArgs, ...args], {
+  const compileCache = new URL('compile-cache.mjs', import.meta.url).href;
+  const child = spawn(process.execPath, ['--import', compileCache, join(root, file), ...fixedArgs, ...args], {
     stdio: 'inherit',
   });
   // The terminal sends Ctrl-C to the campaign too. Wait for it, because it has clusters to stop.

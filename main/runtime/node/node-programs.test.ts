@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { createTemporaryDirectory } from '../../../tests/support/cluster.ts';
 import type { ProgramExit } from '../programs.ts';
@@ -66,11 +65,10 @@ describe.runIf(process.platform === 'linux')('the processes of a program', { tim
   });
 
   test("a program's processes are killed when Highwater itself receives SIGKILL", async () => {
-    const register = fileURLToPath(new URL('../../../build/typescript/register.mjs', import.meta.url));
     const command = JSON.stringify(['/bin/sh', '-c', `${leaveChildren} $$; wait`]);
     const script = `const { nodeProgramLauncher } = await import(${JSON.stringify(new URL('node-programs.ts', import.meta.url))});
       nodeProgramLauncher().start({ command: ${command}, env: {}, directory: null }).onLine(console.log);`;
-    const owner = spawn(process.execPath, ['--import', register, '--input-type=module', '-e', script]);
+    const owner = spawn(process.execPath, ['--input-type=module', '-e', script]);
     const pids = String(await once(owner.stdout, 'data'))
       .trim()
       .split(' ');
