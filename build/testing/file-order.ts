@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Small files that run for a long time, because they only pass seeds or drills to code in other files. */
 const longRunningFile =
-  /\/(library-\d|seeds-\w+-half|hard-seeds|rare-situations|fuzz\.slow|pairs\.slow|simulation\/group-status\/[\w-]+)\.test\.ts$/;
+  /\/(example-project|library-\d|seeds-\w+-half|hard-seeds|rare-situations|fuzz\.slow|pairs\.slow|simulation\/group-status\/[\w-]+)\.test\.ts$/;
 
 /**
  * Without the durations of an earlier run, Vitest starts the largest files first. A small file that runs for minutes

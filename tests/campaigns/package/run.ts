@@ -2,8 +2,8 @@
 // single executable, and a git URL. It needs git and npm's registry or cache. Add `-- --node PATH`, once or several
 // times, to also run the installed package on other versions of Node.
 
-import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -102,10 +102,25 @@ async function useInstalledPackage(project: string, node: string): Promise<void>
   await check(`${nodeLabel}: startCluster() by require`, () => runCommand(project, node, ['require.cjs'], node));
 }
 
+/** Drills a copy of the example project with the installed command, which must find its one defect. */
+async function drillExample(project: string): Promise<string> {
+  cpSync(join(checkoutRoot, 'docs/examples/shop'), join(project, 'shop'), { recursive: true });
+  const command = join(project, 'node_modules/highwater/dist/cli/main.js');
+  const args = [command, 'drill', 'services', '--file', 'shop/highwater.yaml', '--json'];
+  const env = buildCommandEnvironment(project, process.execPath);
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd: project, env, encoding: 'utf8' });
+  const { services } = JSON.parse(stdout) as { services: { name: string; verdict: string }[] };
+  const verdicts = services.map(({ name, verdict }) => `${name} ${verdict}`).join(', ');
+  if (status !== 1 || verdicts !== 'billing failed, shipping passed')
+    throw new Error(`exit code ${status}: ${verdicts}`);
+  return verdicts;
+}
+
 async function checkInstall(name: string, source: string, nodesToUse: readonly string[]): Promise<void> {
   const project = createProject(join(folder, name));
   await check(`npm install from ${name}`, () => installPackage(project, source));
   for (const node of nodesToUse) await useInstalledPackage(project, node);
+  await check('highwater drill services on the example', () => drillExample(project));
   for (const resolution of moduleResolutions)
     await check(`types under ${resolution}`, () => typeCheckProject(project, 'typescript', resolution));
 }

@@ -109,17 +109,12 @@ export const screenshotTargets: readonly ScreenshotTarget[] = [
     cluster: 'drilled',
     show: async (page) => {
       await navigateToHash(page, '#/services');
-      await expect(page.getByRole('button', { name: /^(payments|shipping).*Caught up/ })).toHaveCount(2, {
-        timeout: 60_000,
-      });
-      await text(page, /^(19|2\d) records\/s/);
       await page.getByRole('button', { name: 'Drill my services…' }).click();
       await page.getByRole('button', { name: 'Start the drill' }).click();
       await page.getByRole('button', { name: 'Drill again…' }).waitFor({ timeout: 900_000 });
       await page.getByRole('region', { name: 'What to change' }).waitFor();
     },
-    width: 1160,
-    height: 780,
+    height: 640,
   },
   targetAt('quorum', '#/quorum', (page) => page.getByRole('tab', { name: 'Metadata log' }).waitFor()),
   targetAt('topics', '#/topics', (page) => row(page, /balances/)),

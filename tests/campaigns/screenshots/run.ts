@@ -53,7 +53,7 @@ try {
   await takeAll('services', ['--no-demo'], ({ ready }) =>
     startShopServices(ready.bootstrap, ['payments', 'shipping', 'audit']),
   );
-  await takeAll('drilled', ['--no-demo'], ({ ready }) => startShopServices(ready.bootstrap, ['payments', 'shipping']));
+  await takeAll('drilled', ['--file', join(root, 'docs/examples/shop/highwater.yaml'), '--services']);
   await takeAll('secured', ['--sasl', '--user', 'checkout:secret', '--config', authorizerConfig], async ({ uiUrl }) => {
     const client = await WebSocketApiClient.connect(uiUrl);
     await populateSecuredCluster(client);

@@ -1,4 +1,4 @@
-// The clients in the pictures of Services, Producers and the drill of services. The service with acks=1 is a Java
+// The clients in the pictures of Services and Producers. The service with acks=1 is a Java
 // client, so that its fix is shown as code.
 
 import { execFileSync } from 'node:child_process';
