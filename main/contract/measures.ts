@@ -79,7 +79,7 @@ const rows = {
   repairWaitMs: ['run', null, 'Longest time offline waiting for a repair', 'the longest part of such a time'],
   addedBrokerReplicas: ['run', null, 'Replicas on added brokers', 'replicas of the drill’s topics that the brokers of `addBroker` have at the end, including those still being copied; unknown without that step'],
   addedBrokerLeaders: ['run', null, 'Partitions led by added brokers', 'the partitions of those replicas that they lead'],
-  violations: ['run', null, 'Violated guarantees', 'violations of [Kafka’s guarantees](../tests/README.md#what-must-hold); expected to be 0 unless the file says otherwise'],
+  violations: ['run', null, 'Violated guarantees', 'violations of [Kafka’s guarantees](../tests/simulation/README.md#what-must-hold); expected to be 0 unless the file says otherwise'],
   busiestLinkShare: ['bandwidth', null, 'Bandwidth used by the hot broker', 'the fraction of its `bandwidth` limit towards clients that the busiest broker sent to the groups, in the two seconds in which it differed most from the idlest'],
   idlestLinkShare: ['bandwidth', null, 'Bandwidth used by the idlest broker meanwhile', 'the same for the idlest broker'],
   feltMs: ['incident', null, 'Time to the first symptom', 'from the fault until clients were affected'],

@@ -30,7 +30,7 @@ export async function renderProtocolTable(clientAddress: string, controllerAddre
     '# Protocol',
     '',
     '`npm run campaign -- protocol-table` lists every API of Apache Kafka 4.3.1 with the versions that a running Highwater broker advertises, and a test keeps this page current.',
-    'A range that differs from Kafka’s is followed by Kafka’s in parentheses. Brackets hold the versions that [third-party clients](../measurements.md#compatibility) used',
+    'A range that differs from Kafka’s is followed by Kafka’s in parentheses. Brackets hold the versions that [third-party clients](../../tests/campaigns/figures/compatibility.md) used',
     '(`npm run campaign -- clients --versions`).',
     '',
     '| listener | APIs |',

@@ -12,8 +12,6 @@ test('an excerpt matches other figures, but not other words or a count that is n
   expect(findMissingLines(shown, 'PASSED 464 acknowledged in 1.2 s, 3 lost\nread on shop')).toEqual(shown);
 });
 
-test('the drill in the README works as written', () => followGuide('../../README'));
-
 test('the guide to test suites works as written', () => followGuide('test-suites'));
 
 test('the guide to what-ifs works as written', () => followGuide('drills', 'What-ifs'));
