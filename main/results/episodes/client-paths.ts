@@ -2,7 +2,7 @@
 // client that is slow or rejected for reasons of its own is no victim of a failure elsewhere.
 
 import type { Episode, EpisodeFailure } from '../../contract/episode-views.ts';
-import type { ProducerInstance, WritePath } from '../../contract/producer-views.ts';
+import type { ProducerInstance, WritePath, WriteVisit } from '../../contract/producer-views.ts';
 import { listServiceWrites, nameWriter } from '../../contract/service-views.ts';
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -16,6 +16,8 @@ type Route = {
   readonly apis: { readonly ofLeader: RegExp; readonly ofAnyBroker: RegExp };
   /** Whether the client waits for the followers. */
   readonly needsReplication: boolean;
+  /** The brokers that the client was seen to treat as the partition's leader, which need not be replicas any longer. */
+  readonly addressedIds?: readonly number[] | undefined;
 };
 
 const producerApis = {
@@ -28,6 +30,22 @@ const consumerApis = {
   ofAnyBroker: /^(ApiVersions|Metadata|FindCoordinator|Sasl|Offset(Commit|Fetch))|Group|Heartbeat/,
 };
 
+const toPathKey = (path: WritePath): string => `${partitionName(path.topic, path.partition)} ${nameWriter(path)}`;
+
+/**
+ * Returns the brokers to which each path sent writes during an episode, or sent its last write before it. A producer
+ * learns of a new leader only from its next request, so a rare one can wait for a broker that lost the partition long ago.
+ */
+function findAddressedBrokers(visits: readonly WriteVisit[], startMs: number): ReadonlyMap<string, readonly number[]> {
+  const entries = [...Map.groupBy(visits, toPathKey)].map(([key, own]) => {
+    const earlier = own.filter(({ lastMs }) => lastMs < startMs).sort((one, other) => one.lastMs - other.lastMs);
+    const lastByInstance = new Map(earlier.map((each) => [each.instance, each]));
+    const addressed = [...lastByInstance.values(), ...own.filter(({ lastMs }) => lastMs >= startMs)];
+    return [key, [...new Set(addressed.map(({ brokerId }) => brokerId))]] as const;
+  });
+  return new Map(entries);
+}
+
 export class ClientPaths {
   readonly #failures: readonly EpisodeFailure[];
   /** The cluster before the failure and at present. A leader or replica in either state is on the path. */
@@ -35,8 +53,11 @@ export class ClientPaths {
   readonly #producers: NonNullable<ClusterState['facts']['producers']>;
   /** The partitions that went offline or changed their leaders. */
   readonly #moved: ReadonlySet<string>;
+  readonly #addressed: ReadonlyMap<string, readonly number[]>;
 
-  constructor({ failures, outages, elections }: Episode, before: ClusterState, now: ClusterState) {
+  constructor(episode: Episode, before: ClusterState, now: ClusterState, visits: readonly WriteVisit[]) {
+    const { failures, outages, elections, startMs } = episode;
+    this.#addressed = findAddressedBrokers(visits, startMs);
     this.#failures = failures;
     this.#states = [before, now];
     this.#producers = this.#states.flatMap(({ facts }) => listServiceWrites(facts));
@@ -53,7 +74,7 @@ export class ClientPaths {
     const needsReplication = own.length === 0 || own.some(({ acks, hasMixedAcks }) => acks === -1 || hasMixedAcks);
     const route = { clientIds: [clientId], topic, apis: producerApis, needsReplication };
     return (
-      this.#affects(route, partition) ||
+      this.#affects({ ...route, addressedIds: this.#addressed.get(toPathKey(path)) }, partition) ||
       own
         .flatMap(({ transactionPartitions = [] }) => transactionPartitions)
         .some((each) => this.#affects({ ...route, topic: transactionsTopic, apis: coordinatorApis }, each))
@@ -98,18 +119,16 @@ export class ClientPaths {
     return (isTransactional || holdsRequests) && this.affectsWrites(path);
   }
 
-  /** Whether a fault can have delayed, dropped or replaced a response after a broker had recorded it. */
-  mayWithholdResponses(): boolean {
-    return this.#failures.some((failure) => mayWithhold(failure, (api) => api !== 'Produce'));
-  }
-
-  /** Whether that applies to the records of a group, which only the replicas of its topics can send. */
+  /**
+   * Whether a fault can have delayed, dropped or replaced a response with a group's records after a broker had recorded
+   * it. Only the replicas of the group's topics can send such a response.
+   */
   mayWithholdRecords({ partitions }: GroupView): boolean {
     const topics = [...new Set(partitions.map(({ topic }) => topic))];
     const views = this.#states.flatMap((state) => topics.flatMap((topic) => state.partitions.get(topic) ?? []));
     return this.#failures.some(
       (failure) =>
-        mayWithhold(failure, (api) => api === 'Fetch') &&
+        mayWithholdFetches(failure) &&
         views.some(({ replicas }) => replicas.some(({ brokerId }) => brokerId === failure.brokerId)),
     );
   }
@@ -131,17 +150,18 @@ export class ClientPaths {
     const views = this.#states.flatMap((state) => state.partitions.get(route.topic)?.[partition] ?? []);
     // A client that has not written since an earlier failover still sends to the preferred leader.
     const leaders = views.flatMap(({ leader, replicas }) => [leader, replicas[0]?.brokerId ?? leader]);
+    const addressed = [...leaders, ...(route.addressedIds ?? [])];
     const replicas = route.needsReplication
       ? views.flatMap((view) => view.replicas.map(({ brokerId }) => brokerId))
       : [];
-    return this.#failures.some((failure) => touches(failure, route, leaders, replicas));
+    return this.#failures.some((failure) => touches(failure, route, addressed, replicas));
   }
 }
 
-function mayWithhold(failure: EpisodeFailure, isRelevant: (api: string) => boolean): boolean {
+function mayWithholdFetches(failure: EpisodeFailure): boolean {
   if (failure.kind !== 'fault') return false;
   const { fault } = failure;
-  if ('api' in fault) return isRelevant(fault.api);
+  if ('api' in fault) return fault.api === 'Fetch';
   const isOfClients = 'peer' in fault && (fault.peer === 'clients' || fault.peer === 'everyone');
   return isOfClients && !(fault.kind === 'cut' && fault.direction === 'both');
 }

@@ -17,10 +17,12 @@ import { partitionName } from '../../core/ids.ts';
 import { between, sumIntervals, type Interval } from '../../core/interval.ts';
 import { isHighwaterClientId } from '../../core/clients/own-clients.ts';
 import { aftermathMs, recentMs, resumeMsMax, stallMsMin } from '../../core/clients/pauses.ts';
+import { ClientPaths } from './client-paths.ts';
 import type { EpisodeScope, ResultSources } from './episode-scope.ts';
 import type { ReadEvidence } from './group-reads.ts';
 import { findLeaderWaits, type LeaderWait } from './leader-waits.ts';
 import { listBlockedWriters } from './open-blocks.ts';
+import { clipPeriods } from './periods.ts';
 import type { ServiceExit } from './service-exits.ts';
 
 /** The writes of one service or client id, on the paths that the episode touched. */
@@ -74,6 +76,8 @@ export type EpisodeEvidence = {
   readonly demoFailedRecords: number | null;
 };
 
+type ScopeWithPaths = EpisodeScope & { readonly paths: ClientPaths };
+
 export function gatherEvidence(
   scope: EpisodeScope,
   sources: ResultSources,
@@ -84,13 +88,14 @@ export function gatherEvidence(
   // A client learns of a change only with its next request, so errors can follow the recovery.
   const untilMs = Math.min(scope.toMs + aftermathMs, scope.nextMs);
   const costs = sources.account.findCosts(scope.fromMs, untilMs);
+  const withPaths = { ...scope, paths: new ClientPaths(episode, before, sources.state, costs.visits ?? []) };
   const laterInstances = (
     untilMs < sources.nowMs ? sources.account.findCosts(untilMs, sources.nowMs).instances : []
   ).filter(({ firstSeenMs }) => firstSeenMs > untilMs);
   const read = before.groups.flatMap(({ members, partitions }) => (members.length > 0 ? partitions : []));
   const [earlier, later] = [before.facts.workload, scope.after.facts.workload];
   const gatherBy = (nameOf: (writer: WriterName) => string, harms: HarmCounts['clients']): WriterEvidence[] =>
-    gatherWriters(scope, sources, costs, harms, nameOf).map((writer) => ({
+    gatherWriters(withPaths, sources, costs, harms, nameOf).map((writer) => ({
       ...writer,
       otherInstances: [...costs.instances, ...laterInstances].filter(
         (each) =>
@@ -103,7 +108,7 @@ export function gatherEvidence(
     episode,
     writers: gatherBy(nameWriter, harm.services ?? harm.clients),
     ...(hasServices && { writersByClientId: gatherBy(({ clientId }) => clientId, harm.clients) }),
-    readers: gatherReaders(scope, sources),
+    readers: gatherReaders(withPaths, sources),
     exits: sources.exits.find(scope.fromMs, scope.nextMs, scope.after.facts.services),
     openCoverage: isFinal ? (hasTimedOut ? 'notRecovered' : 'notObserved') : 'inProgress',
     totals: { limits: harm.limits, lost: narrowTotal(harm, 'lost'), duplicated: narrowTotal(harm, 'duplicated') },
@@ -132,7 +137,7 @@ const atLeastOf = (least: number, most: number | null): Interval =>
   between(least, most === null ? null : Math.max(least, most));
 
 function gatherWriters(
-  scope: EpisodeScope,
+  scope: ScopeWithPaths,
   { state, reads }: ResultSources,
   costs: ProducerCosts,
   harms: HarmCounts['clients'],
@@ -187,7 +192,7 @@ function createWriter(subject: ClientSubject): WriterEvidence {
 }
 
 /** A gap that begins after the episode still belongs to it if the producer had to find a new leader. */
-function selectGaps({ episode, paths, toMs, nextMs }: EpisodeScope, gaps: readonly WriteGap[]): readonly WriteGap[] {
+function selectGaps({ episode, paths, toMs, nextMs }: ScopeWithPaths, gaps: readonly WriteGap[]): readonly WriteGap[] {
   const moved = new Set(episode.elections.map(({ of }) => of));
   return gaps.filter((each) => {
     const { gap, topic, partition } = each;
@@ -197,7 +202,7 @@ function selectGaps({ episode, paths, toMs, nextMs }: EpisodeScope, gaps: readon
   });
 }
 
-function gatherReaders(scope: EpisodeScope, { reads: allReads }: ResultSources): ReaderEvidence[] {
+function gatherReaders(scope: ScopeWithPaths, { reads: allReads }: ResultSources): ReaderEvidence[] {
   const { episode, before, after, paths } = scope;
   const activeIds = new Set(after.groups.filter(({ members }) => members.length > 0).map(({ groupId }) => groupId));
   const isPlanned = episode.failures.every(({ kind }) => kind === 'stopped');
@@ -210,18 +215,20 @@ function gatherReaders(scope: EpisodeScope, { reads: allReads }: ResultSources):
   return before.groups.flatMap((group) => {
     const { groupId, members, partitions } = group;
     if (members.length === 0 || isExperimentGroup(before.facts, groupId) || !paths.affectsGroup(group)) return [];
-    // A failed follower holds back the high watermark until it has left the ISR.
+    // A failed follower holds back the high watermark until it has returned or left the ISR.
     const mayHaveWaited =
       (!isPlanned && episode.isrShrinks > 0) ||
+      allReads.wasHeldBack(groupId, { fromMs: scope.fromMs, toMs: untilMs }) ||
       partitions.some((each) => failed.has(partitionName(each.topic, each.partition)) || paths.hasSlowLink(each));
     const reads = allReads.find(groupId, scope.fromMs, untilMs, scope.nextMs);
     const wasHarmed =
       reads !== null && (reads.repeats.length > 0 || reads.waits.some((each) => each.toMs - each.fromMs >= stallMsMin));
-    // A group whose members have left is affected only if it was seen to wait before that.
-    if (!wasHarmed && !(mayHaveWaited && activeIds.has(groupId))) return [];
-    const outages = partitions.flatMap(
-      (each) => outagesByPartition.get(partitionName(each.topic, each.partition)) ?? [],
-    );
+    // A group that left without a wait of its own is affected only by the part of the episode in which it had members.
+    const leftMs = wasHarmed || activeIds.has(groupId) ? null : allReads.findPresentMs(groupId);
+    const wasExposed = mayHaveWaited && (leftMs ?? Infinity) - scope.fromMs >= stallMsMin;
+    if (!wasHarmed && !wasExposed) return [];
+    const all = partitions.flatMap((each) => outagesByPartition.get(partitionName(each.topic, each.partition)) ?? []);
+    const outages = leftMs === null ? all : clipPeriods(all, { fromMs: scope.fromMs, toMs: leftMs });
     const [owner, other] = listGroupServices(groupId, after.facts.services);
     return {
       subject: { kind: 'group', name: groupId, ...(owner && !other && { service: owner.name }) },

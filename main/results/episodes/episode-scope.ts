@@ -3,7 +3,6 @@
 import type { Episode, Period } from '../../contract/episode-views.ts';
 import type { ProducerAccount } from '../../contract/producer-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
-import { ClientPaths } from './client-paths.ts';
 import type { ClusterState, EpisodeJournal } from './episode-journal.ts';
 import type { GroupReads } from './group-reads.ts';
 import type { ServiceExits } from './service-exits.ts';
@@ -32,7 +31,6 @@ export type EpisodeScope = {
   readonly before: ClusterState;
   /** The cluster before the next failure, or at present. */
   readonly after: ClusterState;
-  readonly paths: ClientPaths;
   readonly unmeasured: readonly Period[];
 };
 
@@ -50,7 +48,6 @@ export function findEpisodeScope(episode: Episode, sources: ResultSources): Epis
 
   const next = journal.baselines.find(({ failureMs }) => failureMs > toMs);
   const nextMs = Math.min(next?.failureMs ?? Infinity, nextEpisodeMs) - 2 * roundingMs;
-  const paths = new ClientPaths(episode, before, state);
   const unmeasured = suspensions.findUnmeasured(episode, nextMs);
-  return { episode, fromMs, toMs, nextMs, before, after: next ?? state, paths, unmeasured };
+  return { episode, fromMs, toMs, nextMs, before, after: next ?? state, unmeasured };
 }

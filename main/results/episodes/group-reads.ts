@@ -11,7 +11,7 @@ import { stallMsMin } from '../../core/clients/pauses.ts';
 import type { LatestRead, Read } from '../../core/clients/reads.ts';
 import { partitionName } from '../../core/ids.ts';
 import { PartitionReads, type ReadWait, type ReceivedOffset, type Repeat } from './partition-reads.ts';
-import { durationOf, subtractPeriods } from './periods.ts';
+import { clipPeriods, durationOf, subtractPeriods } from './periods.ts';
 
 export type ReadEvidence = {
   /** The waits that are longer than the group's usual ones. */
@@ -275,6 +275,18 @@ export class GroupReads {
       received: partitions.flatMap(({ received }) => received),
       rebalances: reader.rebalances.map((each) => ({ ...each })),
     };
+  }
+
+  /** Returns the last time at which a group had members or a running process, or −Infinity if it was not measured. */
+  findPresentMs(groupId: string): number {
+    return this.#readers.get(groupId)?.presentMs ?? -Infinity;
+  }
+
+  /** Whether a stalled high watermark kept records from a group for a part of a period. */
+  wasHeldBack(groupId: string, period: Period): boolean {
+    const partitions = [...(this.#readers.get(groupId)?.partitions.values() ?? [])];
+    const heldBack = partitions.flatMap((each) => each?.heldBack ?? []);
+    return clipPeriods(heldBack, period).some((each) => durationOf(each, this.#sampledMs) >= stallMsMin);
   }
 
   /** Returns the periods in which the group was receiving records from any partition. */

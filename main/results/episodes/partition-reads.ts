@@ -74,6 +74,8 @@ export class PartitionReads {
   unreported: readonly Repeat[] = [];
   /** The periods in which responses followed each other without a stall. */
   readonly served: { readonly fromMs: number; toMs: number }[] = [];
+  /** The periods in which the leader had records beyond a high watermark that stalled, so that no group could read them. */
+  readonly heldBack: { readonly fromMs: number; toMs: number; readonly highWatermark: number }[] = [];
   /** See `ReceivedOffset`. */
   unreadBelow = 0;
   readonly #partition: string;
@@ -255,10 +257,22 @@ export class PartitionReads {
     this.#committed = committed ?? this.#committed;
     if (view === undefined || view.highWatermark === null) return;
     const { highWatermark, leaderEpoch } = view;
+    if ((view.logEndOffset ?? 0) > highWatermark) this.#addHeldBack(highWatermark, nowMs);
     const last = this.#steps.at(-1);
     const isNew = highWatermark > (last?.highWatermark ?? -1) || leaderEpoch !== last?.leaderEpoch;
     if (highWatermark > this.#position && isNew && (this.#steps.length < stepsMax || leaderEpoch !== last?.leaderEpoch))
       this.#steps.push({ atMs: nowMs, highWatermark, leaderEpoch });
+  }
+
+  #addHeldBack(highWatermark: number, nowMs: number): void {
+    const last = this.heldBack.at(-1);
+    if (last?.highWatermark === highWatermark) {
+      last.toMs = nowMs;
+      return;
+    }
+    // Healthy replication also leaves the high watermark behind for a moment.
+    if (last !== undefined && last.toMs - last.fromMs < stallMsMin) this.heldBack.pop();
+    if (this.heldBack.push({ fromMs: nowMs, toMs: nowMs, highWatermark }) > entriesMax) this.heldBack.shift();
   }
 
   /** Returns the wait that no response has ended, counted until `toMs`. */

@@ -29,6 +29,8 @@ test('a rare producer that exits while it waits for a frozen leader has a row', 
 
 test.each([
   [9209, 'a leader acknowledges the requests that it had held, and then shuts down'],
+  [990_030, 'a rare producer waits for a frozen broker that a reassignment has removed from its partition'],
+  [990_038, 'a group leaves while too few replicas are in sync to make its records readable'],
   [1_360_037, 'a producer gets a new producer id during the next failure'],
   [1_360_063, 'a transactional producer fails on only one of its partitions'],
   [1_361_125, 'a leader whose input is cut delivers the responses that it had held'],

@@ -1,8 +1,8 @@
-// Checks that a failure which cannot have hidden a wait of a group leaves that wait its upper bound.
+// Checks which groups get a row, and that a failure which cannot have hidden a group's wait leaves it its upper bound.
 
 import { expect, test } from 'vitest';
 import { runScenario } from './run-scenario.ts';
-import type { Failure, WriterPlan } from './scenario.ts';
+import type { Failure, ReaderPlan, WriterPlan } from './scenario.ts';
 
 const writer: WriterPlan = {
   clientId: 'pay',
@@ -44,3 +44,32 @@ test.each([
     expect(claim?.coverage).toBe(isBounded ? 'complete' : 'notObserved');
   },
 );
+
+/** With acks=1, records are acknowledged even while a follower holds back the high watermark. */
+async function runWithGroup(failure: Failure, reader: Pick<ReaderPlan, 'endsAfterMs'>) {
+  const { problems, clients, results } = await runScenario(1, {
+    brokers: 3,
+    topics: [{ name: 'orders', replicaAssignment: [[1, 3]], configs: { 'min.insync.replicas': '1' } }],
+    hasRetention: false,
+    writers: [{ ...writer, acks: 1, isIdempotent: false, intervalMs: 50 }],
+    readers: [{ ...reader, groupId: 'ledger', protocol: 'consumer' }],
+    acts: [{ before: 'nothing', failures: [failure] }],
+  });
+  expect(problems).toEqual([]);
+  return { row: clients.find(({ name }) => name === 'ledger'), isrShrinks: results[0]?.episode.isrShrinks };
+}
+
+const cut = { kind: 'cut', brokerId: 3, peer: 'brokers', direction: 'both' } as const;
+const cutOffFollower = (forMs: number): Failure => ({ kind: 'faults', faults: [cut], afterMs: 0, forMs });
+
+test('a group that leaves while a follower holds back its records has a row', async () => {
+  expect((await runWithGroup(cutOffFollower(4000), { endsAfterMs: 1400 })).row).toMatchObject({ role: 'group' });
+});
+
+test('a group has a row if the follower that holds back its records returns before it has left the ISR', async () => {
+  expect(await runWithGroup(cutOffFollower(1150), {})).toMatchObject({ row: { role: 'group' }, isrShrinks: 0 });
+});
+
+test('a group that leaves as soon as the failure begins has no row', async () => {
+  expect((await runWithGroup(slowDown(1), { endsAfterMs: 10 })).row).toBeUndefined();
+});
