@@ -51,6 +51,14 @@ async function produceAt(testCluster: ReplicationTestCluster, timestamp: number)
   await testCluster.world.settle(testCluster.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData }));
 }
 
+/** A zstd batch from Kafka's producer. Its three records have the timestamps 1750000002774, …2832 and …1684. */
+const kafkaZstdBatch = [
+  '00000000000000000000008d00000000027dce1359000400000002000001977420e6d6000001977420e710ffffffffff',
+  'ffffffffffffffffff0000000328b52ffd0058800200320000000c64646e7a73791a786d65646e7479756c7566646100',
+  '4000740208666f67792c6b79787764707a707862616c62676c79797561726d71002800831104027218727062686c746b',
+  '627667777000010000',
+].join('');
+
 const earliest = -2;
 const latest = -1;
 
@@ -78,6 +86,18 @@ describe('ListOffsets', () => {
       timestamp: -1,
       offset: -1,
       leaderEpoch: -1,
+    });
+  });
+
+  test('finds a timestamp inside a zstd batch that Kafka’s producer wrote', async () => {
+    const one = await startCluster(1);
+    const partitionData = [{ index: 0, records: Buffer.from(kafkaZstdBatch, 'hex') }];
+    const topicData = [{ topicId: testTopicId, partitionData }];
+    await one.world.settle(one.send(1, produceApi, { acks: -1, timeoutMs: 1000, topicData }));
+    expect(await listOffsets(one, { timestamp: 1_750_000_002_800 })).toMatchObject({
+      errorCode: ErrorCode.NONE,
+      timestamp: 1_750_000_002_832,
+      offset: 1,
     });
   });
 

@@ -59,6 +59,22 @@ steps:
   );
 });
 
+test('a pause that lasts until a move finishes is not blamed on the replica that the move removed', async () => {
+  // The leader checks its high watermark when a producer retries, so a shorter timeout would end the pause earlier.
+  const [headline] = await listLines(`
+cluster: { brokers: 4 }
+topics: { orders: { replicas: [[1, 2, 3]] } }
+producers:
+  shop: { topic: orders, rate: 10, valueBytes: 1000, settings: { compression.type: none, request.timeout.ms: 30000 } }
+steps:
+  - wait: 2s
+  - reassign: { of: orders, to: [broker 1, broker 2, broker 4], bytesPerSecond: 2000 }
+  - wait: 13s`);
+  expect(headline).toMatch(
+    /after orders was reassigned\. With acks=all, the leader of orders-0 waited for a new replica, whose copy was throttled to 2,000 bytes\/s\.$/,
+  );
+});
+
 test('a cause without a step states that the run links it to none', async () => {
   const [headline] = await listLines(`
 cluster: { brokers: 1 }
