@@ -28,7 +28,9 @@ export function withServices(scenario: Scenario, seed: number): Scenario {
     .map((plan, index): WriterPlan => {
       const clientId = defaultClientIds[plan.library];
       const isHidden = plan.script === undefined && lookups === 'prompt' && random.next() < 0.15;
-      return isHidden ? { ...plan, clientId } : { ...plan, clientId, program: `${plan.application ?? 'app'}-${index}` };
+      // The application is part of each record's id. Without one, equal client ids would make their records look like copies.
+      const renamed = { ...plan, clientId, application: plan.application ?? plan.clientId };
+      return isHidden ? renamed : { ...renamed, program: `${plan.application ?? 'app'}-${index}` };
     });
   const readers = (scenario.readers ?? []).map((plan, index) => ({
     ...plan,
