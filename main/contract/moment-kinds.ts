@@ -58,7 +58,7 @@ export type MomentWords = Readonly<Record<'when' | 'clause' | 'request' | 'role'
 type MomentKind = {
   /** The short text beside the affected request. */
   readonly label: (words: MomentWords) => string;
-  /** The text that `--only` matches. A wording that changes must be added to `formerWordings` in probe-words.ts. */
+  /** The text that `--only` matches. */
   readonly describe: (words: MomentWords) => string;
   readonly traits: readonly MomentTrait[];
   /** The requests at which a pass needs this kind. */

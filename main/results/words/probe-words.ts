@@ -55,7 +55,7 @@ export function formatInjectedFaultLabel(moment: ProbeMoment): string {
 
 /**
  * Describes a fault injected into the tested program, such as `killed after it committed its offsets`. The `--only`
- * option matches this text, so any wording that changes must be added to `formerWordings`.
+ * option matches this text.
  */
 export function describeInjectedFault(moment: ProbeMoment): string {
   const first = momentKinds[moment.disturbance].describe(wordsOf(moment));
