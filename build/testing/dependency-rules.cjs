@@ -1,6 +1,7 @@
 // The import rules between folders. subjects.cjs lists the imports between subjects, and docs/ARCHITECTURE.md describes
 // them. Every rule states its reason, and every violation is an error.
 const { engineSubjects, pageSubjects, whollyCommonSubjects } = require('./subjects.cjs');
+const { neutralModules, witnessedModules } = require('./witness-imports.cjs');
 
 const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
 const tests = '\\.test\\.ts$';
@@ -98,6 +99,32 @@ const layerRules = Object.entries(layers).flatMap(([parent, list]) => {
   return folders.includes('*') ? orderRules : [...orderRules, listingRule];
 });
 
+const toFilePattern = (path) => `^${path}\\.ts$`;
+const toWitnessPattern = (name) => toFilePattern(`tests/simulation/${name}`);
+
+const createWitnessRule = (name, from, witnessed) =>
+  rule(
+    name,
+    'A witness that computes a figure with the product’s own code accepts every error in that code. Derive it from the events.',
+    from,
+    {
+      path: '^(main|renderer|app)/',
+      pathNot: [...neutralModules, ...witnessed].map(toFilePattern),
+      dependencyTypesNot: ['type-only'],
+    },
+  );
+
+const witnessRules = [
+  createWitnessRule(
+    'witnesses-do-not-import-what-they-check',
+    { path: '^tests/.*/witnesses/', pathNot: Object.keys(witnessedModules).map(toWitnessPattern) },
+    [],
+  ),
+  ...Object.entries(witnessedModules).map(([name, modules]) =>
+    createWitnessRule(`${name}-imports-its-listed-modules`, { path: toWitnessPattern(name) }, modules),
+  ),
+];
+
 module.exports = {
   forbidden: [
     rule(
@@ -166,24 +193,7 @@ module.exports = {
       { path: '^renderer/', pathNot: '^renderer/dev/' },
       { path: '^(main|app)/', pathNot: commonCode },
     ),
-    rule(
-      'witnesses-do-not-import-what-they-check',
-      'A witness that computes a figure with the product’s own code accepts every error in that code. Derive it from the events.',
-      {
-        path: '^tests/simulation/.*(check-[^/]+|witness|journal-facts)\\.ts$',
-        // This file compares the claims from two sets of evidence with each other, and not with the truth.
-        pathNot: [tests, '^tests/simulation/statements/check-claims\\.ts$'],
-      },
-      {
-        path: mainPathPattern(
-          'results/(claims|episodes|history)',
-          'cluster/(lag|live-state|losses|services)',
-          'drills/verdict',
-        ),
-        pathNot: '^main/results/episodes/periods\\.ts$',
-        dependencyTypesNot: ['type-only'],
-      },
-    ),
+    ...witnessRules,
     rule(
       'electron-in-its-shell',
       'The engine runs on plain Node.',

@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
 import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
 import { checkSeed } from '../../simulation/drills/witnesses/check-seed.ts';
-import { checkCauses } from '../../simulation/drills/controls/check-causes.ts';
+import { checkCauses } from '../../simulation/drills/controls/witnesses/check-causes.ts';
 import { formatCasualDrill, generateCasualDrill } from '../../simulation/drills/controls/generate-casual-drill.ts';
 import { generateSimulatedDrill } from '../../simulation/drills/generate-drill.ts';
 import { checkOperatorSeed, generateOperatorDrill } from '../../simulation/drills/operator-drills.ts';

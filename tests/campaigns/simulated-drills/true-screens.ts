@@ -1,6 +1,6 @@
 // Runs the witness of the screens on many seeds. Usage: npm run campaign -- true-screens [COUNT] [FIRST SEED]
 
-import { checkScreens } from '../../simulation/drills/screens/check-screens.ts';
+import { checkScreens } from '../../simulation/drills/witnesses/check-screens.ts';
 import { watchScreens } from '../../simulation/drills/screens/watch-screens.ts';
 
 const [count = 60, first = 1] = process.argv.slice(2).map(Number);

@@ -11,7 +11,7 @@ import type { Claim } from '../../../main/contract/claims.ts';
 import { isUnknown } from '../../../main/core/interval.ts';
 import { NodeStoppedError } from '../../../main/runtime/simulated/node-life.ts';
 import { chooseNewSeeds, requireSeedRange } from '../../support/campaign-options.ts';
-import type { Count, Pause } from '../../simulation/statements/findings.ts';
+import type { Count, Pause } from '../../simulation/statements/witnesses/findings.ts';
 import { runScenario } from '../../simulation/statements/run-scenario.ts';
 import { generateScenario, withWipes } from '../../simulation/statements/scenario.ts';
 import { checkRenaming, generateUntidyScenario } from '../../simulation/statements/untidy-scenario.ts';

@@ -11,7 +11,7 @@ import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
 import { describeCountedRecords, findCount } from '../../../main/results/words/counted-words.ts';
 import { deleteRecordsApi } from '../../../main/wire/protocol/messages/delete-records.ts';
 import { deleteTopicsApi } from '../../../main/wire/protocol/messages/delete-topics.ts';
-import { LogWitness } from '../statements/log-witness.ts';
+import { LogWitness } from '../statements/witnesses/log-witness.ts';
 import { Reader } from '../statements/readers.ts';
 import { Writer } from '../statements/writers.ts';
 

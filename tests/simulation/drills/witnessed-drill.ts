@@ -4,7 +4,7 @@ import type { DrillRunRecord, DrillVerdict } from '../../../main/contract/drill-
 import { simulateDrill } from '../../../main/host/simulation/simulate-drill.ts';
 import { planDrill } from '../../../main/drills/planning/plan-drill.ts';
 import type { DrillPlan } from '../../../main/drills/planning/drill-plan.ts';
-import { MetadataWitness } from './controls/metadata-witness.ts';
+import { MetadataWitness } from './controls/witnesses/metadata-witness.ts';
 import { DiskWitness, type DiskSample, type LogRecord } from './witnesses/disk-witness.ts';
 import { partitions, topic } from './generate-drill.ts';
 import {

@@ -4,7 +4,7 @@
 import type { GroupStatus } from '../../../main/contract/views.ts';
 import { assertDefined } from '../../../main/core/assert.ts';
 import type { Trial, WitnessUnderTest } from '../../support/planted-falsehoods.ts';
-import { findLocalViolations, localRules, type LocalSample, type LocalStatement } from './local-witness.ts';
+import { findLocalViolations, localRules, type LocalSample, type LocalStatement } from './witnesses/local-witness.ts';
 import {
   causeRules,
   findCauseViolations,
@@ -14,10 +14,10 @@ import {
   isLongHeld,
   type CauseSample,
   type CauseStatement,
-} from './polled-witness.ts';
+} from './witnesses/polled-witness.ts';
 import { runLocalSeed } from './run-local-seed.ts';
 import { runGroupStatusSeed } from './run-seed.ts';
-import { findViolations, statusRules, type Sample } from './witness.ts';
+import { findViolations, statusRules, type Sample } from './witnesses/witness.ts';
 import type { Group } from './workload.ts';
 
 type Falsehood<Input, Statement> = readonly [

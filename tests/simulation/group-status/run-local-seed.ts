@@ -14,7 +14,7 @@ import type { GroupStatusCause } from '../../../main/contract/views.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { JoiningClients } from './joining-clients.ts';
 import { LocalGroup, type Brokers } from './local-consumers.ts';
-import { findLocalViolations, isUncheckedLocally, type LocalSample } from './local-witness.ts';
+import { findLocalViolations, isUncheckedLocally, type LocalSample } from './witnesses/local-witness.ts';
 import { findNextRecord, runMs, Workload } from './workload.ts';
 
 /** The coordinator is healthy, so only a refusal that no retry can fix may be reported. */

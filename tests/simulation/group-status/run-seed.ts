@@ -4,8 +4,13 @@ import { explainGroupStatus } from '../../../main/cluster/common/group-status-wo
 import { ExternalCluster } from '../../../main/host/connected-cluster/external-cluster.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { brokerPort, serveWorkload } from './brokers.ts';
-import { findCauseViolations, findNamedMistake, toCauseStatement, type CauseSample } from './polled-witness.ts';
-import { findViolations, isUnchecked, pollMs, Witness, type Sample } from './witness.ts';
+import {
+  findCauseViolations,
+  findNamedMistake,
+  toCauseStatement,
+  type CauseSample,
+} from './witnesses/polled-witness.ts';
+import { findViolations, isUnchecked, pollMs, Witness, type Sample } from './witnesses/witness.ts';
 import { brokerIds, runMs, tickMs, Workload } from './workload.ts';
 
 export async function connectToWorkload(seed: number, options?: ConstructorParameters<typeof Workload>[1]) {

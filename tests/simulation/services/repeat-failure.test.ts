@@ -6,7 +6,7 @@ import { SimulatedCluster } from '../../../main/host/simulation/simulated-cluste
 import { writeCaseHeadline } from '../../../renderer/features/producers/fix/case-words.ts';
 import { listCases } from '../../../renderer/features/producers/fix/producer-cases.ts';
 import { hostSimulatedFailures } from './hosted-failures.ts';
-import { LogWitness } from '../statements/log-witness.ts';
+import { LogWitness } from '../statements/witnesses/log-witness.ts';
 import { Writer } from '../statements/writers.ts';
 
 const billing = { clientId: 'Billing_API', topic: 'invoices' };

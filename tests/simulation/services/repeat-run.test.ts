@@ -8,7 +8,7 @@ import { buildFailurePage } from '../../../main/results/runs/failure-page.ts';
 import { isRecorded } from '../../../main/results/runs/run-differences.ts';
 import { buildRunPage } from '../../../main/results/runs/repeated-run.ts';
 import { hostSimulatedFailures } from './hosted-failures.ts';
-import { LogWitness } from '../statements/log-witness.ts';
+import { LogWitness } from '../statements/witnesses/log-witness.ts';
 import { Reader } from '../statements/readers.ts';
 import { toProgram } from '../statements/with-services.ts';
 import { Writer } from '../statements/writers.ts';

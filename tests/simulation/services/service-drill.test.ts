@@ -12,7 +12,7 @@ import { summarizeDrill } from '../../../main/service-drill/common/reports.ts';
 import { buildDrillTable } from '../../../main/service-drill/common/result-table.ts';
 import { countReadableRecords } from '../../../main/service-drill/inputs/read-logs.ts';
 import { hostSimulatedFailures } from './hosted-failures.ts';
-import { LogWitness } from '../statements/log-witness.ts';
+import { LogWitness } from '../statements/witnesses/log-witness.ts';
 import { Reader } from '../statements/readers.ts';
 import type { WriterPlan } from '../statements/scenario.ts';
 import { TransactionSender } from '../statements/transaction-sender.ts';

@@ -4,8 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { assert } from '../../../main/core/assert.ts';
 import { exactly, none } from '../../../main/core/interval.ts';
 import type { WitnessUnderTest } from '../../support/planted-falsehoods.ts';
-import type { ActRecord } from './act-record.ts';
-import { findObjections, ruleNames, type RuleName } from './check-act.ts';
+import type { ActRecord } from './witnesses/act-record.ts';
+import { findObjections, ruleNames, type RuleName } from './witnesses/check-act.ts';
 import {
   addSentence,
   changeClaims,

@@ -4,7 +4,7 @@ import type { ClaimMeasure } from '../../../main/contract/claims.ts';
 import type { ClientPeriod, ClientResult, Episode } from '../../../main/contract/episode-views.ts';
 import type { Wait } from '../../../main/contract/waits.ts';
 import type { Interval } from '../../../main/core/interval.ts';
-import type { ActRecord, StatedResult } from './act-record.ts';
+import type { ActRecord, StatedResult } from './witnesses/act-record.ts';
 
 export type Falsify = (act: ActRecord) => ActRecord;
 

@@ -3,7 +3,7 @@
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { findLongestGap } from '../../support/longest-gap.ts';
-import type { Truth } from './act-record.ts';
+import type { Truth } from './witnesses/act-record.ts';
 import type { ScenarioOutcome } from './run-scenario.ts';
 import type { WriterPlan } from './scenario.ts';
 

@@ -8,11 +8,11 @@ import { SimulatedCluster } from '../../../main/host/simulation/simulated-cluste
 import { pause } from '../../../main/runtime/pause.ts';
 import type { Runtime } from '../../../main/runtime/runtime.ts';
 import { alterPartitionReassignmentsApi } from '../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
-import { listRows, type ActRecord, type Truth } from './act-record.ts';
-import { checkAct, checkByClientId } from './check-act.ts';
-import { countNewDuplicates, listCopiesBetween, type StartedFailure } from './count-duplicates.ts';
-import { createFindings, type Findings } from './findings.ts';
-import { LogWitness } from './log-witness.ts';
+import { listRows, type ActRecord, type Truth } from './witnesses/act-record.ts';
+import { checkAct, checkByClientId } from './witnesses/check-act.ts';
+import { countNewDuplicates, listCopiesBetween, type StartedFailure } from './witnesses/count-duplicates.ts';
+import { createFindings, type Findings } from './witnesses/findings.ts';
+import { LogWitness } from './witnesses/log-witness.ts';
 import { Reader } from './readers.ts';
 import type { Act, WriterPlan, Failure, Scenario } from './scenario.ts';
 import { createLeftoverGroup, listDrillFailures, repeatScript, runDrillBeside } from './scenario-clients.ts';

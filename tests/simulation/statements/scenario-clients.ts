@@ -11,7 +11,7 @@ import type { SimulatedCluster } from '../../../main/host/simulation/simulated-c
 import { pause } from '../../../main/runtime/pause.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
 import { offsetCommitApi } from '../../../main/wire/protocol/messages/offset-commit.ts';
-import type { ActRecord } from './act-record.ts';
+import type { ActRecord } from './witnesses/act-record.ts';
 import type { WriterPlan } from './scenario.ts';
 import { toProgram } from './with-services.ts';
 import { Writer } from './writers.ts';

@@ -2,7 +2,7 @@
 
 import { assertDefined } from '../../../main/core/assert.ts';
 import type { Fault } from '../../../main/core/faults/faults.ts';
-import type { ActRecord } from './act-record.ts';
+import type { ActRecord } from './witnesses/act-record.ts';
 import { runScenario } from './run-scenario.ts';
 import type { Failure, Scenario, WriterPlan } from './scenario.ts';
 

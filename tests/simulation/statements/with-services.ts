@@ -3,7 +3,7 @@
 import { seededRandom } from '../../../main/runtime/simulated/seeded-random.ts';
 import type { Program } from '../../../main/runtime/socket-owners.ts';
 import { defaultClientIds } from '../../support/untidy-world.ts';
-import type { ActRecord } from './act-record.ts';
+import type { ActRecord } from './witnesses/act-record.ts';
 import { generateScenario, type LookupMode, type Scenario, type WriterPlan } from './scenario.ts';
 
 const lookupModes: readonly LookupMode[] = ['prompt', 'prompt', 'slow', 'late', 'failing'];

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { assertDefined } from '../../../main/core/assert.ts';
 import { toStatedDuration } from '../../../main/results/claims/claim-words.ts';
 import { buildFailureTables } from '../../../main/results/words/failure-card.ts';
-import { listLongWaits } from './check-pauses.ts';
+import { listLongWaits } from './witnesses/check-pauses.ts';
 import { runScenario, type ScenarioOutcome } from './run-scenario.ts';
 import type { Failure, Scenario, WriterPlan } from './scenario.ts';
 import { pay } from './true-acts.ts';

@@ -7,10 +7,10 @@ import { planDrill } from '../../../../main/drills/planning/plan-drill.ts';
 import { simulateDrill } from '../../../../main/host/simulation/simulate-drill.ts';
 import { OffsetWitness, type SeenOffset } from '../witnesses/offset-witness.ts';
 import { WireWitness, type Write } from '../witnesses/wire-witness.ts';
-import { BackoffWitness } from './backoff-witness.ts';
+import { BackoffWitness } from './witnesses/backoff-witness.ts';
 import { ControlRuns } from './control-runs.ts';
 import { formatCasualDrill, generateCasualDrill, topic, type CasualDrill } from './generate-casual-drill.ts';
-import { MetadataWitness, type TrueState } from './metadata-witness.ts';
+import { MetadataWitness, type TrueState } from './witnesses/metadata-witness.ts';
 
 type Witnesses = {
   readonly witness: MetadataWitness;

@@ -5,8 +5,13 @@ import type { PlantedFalsehood, WitnessUnderTest } from '../../../support/plante
 import type { Judge } from '../witnessed-drill.ts';
 import { listObjections } from '../witnessed-runs.ts';
 import { simulateCasualDrill, type CheckedRun } from './casual-run.ts';
-import { causeRuleNames, checkWithControlRuns, listCauseStatements, type CauseStatement } from './check-causes.ts';
-import { checkSentences } from './check-sentences.ts';
+import {
+  causeRuleNames,
+  checkWithControlRuns,
+  listCauseStatements,
+  type CauseStatement,
+} from './witnesses/check-causes.ts';
+import { checkSentences } from './witnesses/check-sentences.ts';
 
 type Change = (statement: CauseStatement) => CauseStatement;
 

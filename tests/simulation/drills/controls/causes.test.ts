@@ -4,7 +4,7 @@ import { simulateDrill } from '../../../../main/host/simulation/simulate-drill.t
 import { buildDrillCard } from '../../../../main/results/words/drill-card.ts';
 import { buildDrillResultHeadline } from '../../../../main/results/words/verdict-headline.ts';
 import { simulateCasualDrill } from './casual-run.ts';
-import { checkCauses, listCauseStatements } from './check-causes.ts';
+import { checkCauses, listCauseStatements } from './witnesses/check-causes.ts';
 
 // In seed 134, the first failure moves a partition's leadership to the broker that fails next.
 // In seed 4186, a healthy follower backs off after a change of leader. The other seeds once had a wrong cause.

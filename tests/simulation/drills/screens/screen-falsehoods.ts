@@ -2,7 +2,7 @@
 
 import { assertDefined } from '../../../../main/core/assert.ts';
 import type { WitnessUnderTest } from '../../../support/planted-falsehoods.ts';
-import { checkScreens, type ScreenRule, screenRules } from './check-screens.ts';
+import { checkScreens, type ScreenRule, screenRules } from '../witnesses/check-screens.ts';
 import { type Screen, type ScreenTruth, type ShownClient, watchScreens } from './watch-screens.ts';
 
 type Falsehood = {

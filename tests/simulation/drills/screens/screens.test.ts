@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkScreens } from './check-screens.ts';
+import { checkScreens } from '../witnesses/check-screens.ts';
 import { watchScreens } from './watch-screens.ts';
 
 test.each([1, 2, 3])(

@@ -16,7 +16,7 @@ import { buildClusterModel } from '../../../../renderer/state/cluster-model.ts';
 import { RecentFrames } from '../../../../renderer/state/recent-frames.ts';
 import { nameService } from '../../../../main/results/history/service-trouble.ts';
 import type { ServiceView } from '../../../../main/contract/service-views.ts';
-import { LogWitness } from '../../statements/log-witness.ts';
+import { LogWitness } from '../../statements/witnesses/log-witness.ts';
 import { Reader } from '../../statements/readers.ts';
 import type { Writer } from '../../statements/writers.ts';
 import { failures, startUntidyCluster } from '../untidy-cluster.ts';

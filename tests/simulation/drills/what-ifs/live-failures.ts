@@ -3,7 +3,7 @@
 import { SimulatedCluster } from '../../../../main/host/simulation/simulated-cluster.ts';
 import { seededRandom } from '../../../../main/runtime/simulated/seeded-random.ts';
 import { writeEpisodeDrill } from '../../../../main/drills/common/what-if/episode-drill.ts';
-import { LogWitness } from '../../statements/log-witness.ts';
+import { LogWitness } from '../../statements/witnesses/log-witness.ts';
 import { Writer } from '../../statements/writers.ts';
 
 const kinds = ['wipe', 'kill', 'freeze', 'cut', 'stop'] as const;

@@ -3,7 +3,7 @@
 
 import type { JournalEntry } from '../../../../../main/contract/views.ts';
 import type { FaultTarget } from '../../../../../main/core/faults/faults.ts';
-import type { TrueState } from '../../controls/metadata-witness.ts';
+import type { TrueState } from '../../controls/witnesses/metadata-witness.ts';
 import { brokerIds, topic } from '../../generate-drill.ts';
 import type { WitnessedDrill } from '../../witnessed-drill.ts';
 

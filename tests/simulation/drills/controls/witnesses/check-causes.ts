@@ -1,15 +1,15 @@
 // Checks the causes that a generated drill's verdict states. A blamed fault holds if the harm clearly shrinks without it,
 // or if it alone reproduces the harm. The checks read the sentences, as a user does.
 
-import type { DrillRunRecord, DrillVerdict } from '../../../../main/contract/drill-views.ts';
-import type { Period } from '../../../../main/contract/episode-views.ts';
-import { listStatedHarms, type Harm } from '../../../../main/results/timeline/rank-harms.ts';
-import { chooseResultSubject, type ResultSubject } from '../../../../main/results/timeline/result-subject.ts';
-import { describeSubject } from '../../../../main/results/words/subject-words.ts';
-import type { Judge } from '../witnessed-drill.ts';
-import { marginMs, simulateCasualDrill, type CheckedRun } from './casual-run.ts';
+import type { DrillRunRecord, DrillVerdict } from '../../../../../main/contract/drill-views.ts';
+import type { Period } from '../../../../../main/contract/episode-views.ts';
+import { listStatedHarms, type Harm } from '../../../../../main/results/timeline/rank-harms.ts';
+import { chooseResultSubject, type ResultSubject } from '../../../../../main/results/timeline/result-subject.ts';
+import { describeSubject } from '../../../../../main/results/words/subject-words.ts';
+import type { Judge } from '../../witnessed-drill.ts';
+import { marginMs, simulateCasualDrill, type CheckedRun } from '../casual-run.ts';
 import { checkSentences, sentenceRuleNames } from './check-sentences.ts';
-import type { ControlRun, PerformedAction } from './control-runs.ts';
+import type { ControlRun, PerformedAction } from '../control-runs.ts';
 
 const brokers = String.raw`[Bb]rokers? ((?:\d+(?:, | and )?)+)`;
 

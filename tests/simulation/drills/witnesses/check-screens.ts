@@ -2,7 +2,7 @@
 
 import { mergePeriods } from '../../../../main/results/episodes/periods.ts';
 import type { Write } from '../../statements/writers.ts';
-import type { Screen, ScreenTruth, ShownClient } from './watch-screens.ts';
+import type { Screen, ScreenTruth, ShownClient } from '../screens/watch-screens.ts';
 
 /** A frame is built from the brokers' reports, which are up to this old. */
 const reportAgeMsMax = 600;

@@ -1,12 +1,12 @@
 // Passes each sentence about a harm to the rule for its mechanism or its figures. A sentence without a rule is reported
 // under the kind `unchecked cause`, so that the coverage is known.
 
-import type { ResultSubject } from '../../../../main/results/timeline/result-subject.ts';
-import type { Judge } from '../witnessed-drill.ts';
-import { findCleanUpMs, findMoment, listMoments, marginMs, type CheckedRun } from './casual-run.ts';
+import type { ResultSubject } from '../../../../../main/results/timeline/result-subject.ts';
+import type { Judge } from '../../witnessed-drill.ts';
+import { findCleanUpMs, findMoment, listMoments, marginMs, type CheckedRun } from '../casual-run.ts';
 import { figureRules, type FigureContext, type FigureRule } from './check-figures.ts';
 import { mechanismRules, type MechanismRule, type PauseTruth } from './check-mechanisms.ts';
-import { topic } from './generate-casual-drill.ts';
+import { topic } from '../generate-casual-drill.ts';
 
 const mechanisms = Object.entries<MechanismRule>(mechanismRules).map(([name, rule]) => ({
   ...rule,

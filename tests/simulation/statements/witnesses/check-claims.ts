@@ -1,11 +1,11 @@
 // Checks that a result's rows are its claims, and that removing evidence only widens their bounds.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Claim } from '../../../main/contract/claims.ts';
-import type { Gap } from '../../../main/contract/producer-views.ts';
-import { unknown } from '../../../main/core/interval.ts';
-import { makeEpisodeClaims } from '../../../main/results/episodes/episode-claims.ts';
-import type { EpisodeEvidence, WriterEvidence } from '../../../main/results/episodes/episode-evidence.ts';
+import type { Claim } from '../../../../main/contract/claims.ts';
+import type { Gap } from '../../../../main/contract/producer-views.ts';
+import { unknown } from '../../../../main/core/interval.ts';
+import { makeEpisodeClaims } from '../../../../main/results/episodes/episode-claims.ts';
+import type { EpisodeEvidence, WriterEvidence } from '../../../../main/results/episodes/episode-evidence.ts';
 import { forEachResult, type Rules } from './rules.ts';
 
 type Removal = (evidence: EpisodeEvidence) => EpisodeEvidence;

@@ -1,10 +1,10 @@
 // Follows the leaders and ISRs of a simulated cluster in the metadata that its nodes have applied. A verdict reads the
 // journal and the sampled view instead.
 
-import { MetadataLoader } from '../../../../main/broker/metadata/metadata-loader.ts';
-import type { MetadataImage } from '../../../../main/broker/metadata/metadata-image.ts';
-import { configResourceKey } from '../../../../main/broker/metadata/settings-image.ts';
-import type { SimulatedWorld } from '../../../../main/runtime/simulated/simulated-world.ts';
+import { MetadataLoader } from '../../../../../main/broker/metadata/metadata-loader.ts';
+import type { MetadataImage } from '../../../../../main/broker/metadata/metadata-image.ts';
+import { configResourceKey } from '../../../../../main/broker/metadata/settings-image.ts';
+import type { SimulatedWorld } from '../../../../../main/runtime/simulated/simulated-world.ts';
 
 const topicResourceType = 2;
 

@@ -1,6 +1,6 @@
 // Collects the false statements of a run, and measures how precise the true ones are.
 
-import type { Interval } from '../../../main/core/interval.ts';
+import type { Interval } from '../../../../main/core/interval.ts';
 import { sumIntervals, wasHarmed } from './check-counts.ts';
 import { findStatedPause, listLongWaits } from './check-pauses.ts';
 import { listProducers, sum, type RowsAndTruths } from './rules.ts';

@@ -1,6 +1,6 @@
 // The form of the witness's rules. Each has a name, by which falsehoods.ts gives it a falsehood to reject.
 
-import { assertDefined } from '../../../main/core/assert.ts';
+import { assertDefined } from '../../../../main/core/assert.ts';
 import type { ActRecord, Row, StatedResult, Truth } from './act-record.ts';
 
 /** Returns a description of each false statement. */

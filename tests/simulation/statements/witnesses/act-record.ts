@@ -1,11 +1,11 @@
 // The input of the witness: the statements in the results of one act, and the truth about that act.
 
-import type { ClientResult, Episode, FailureResultView } from '../../../main/contract/episode-views.ts';
-import type { JournalEvent } from '../../../main/contract/views.ts';
-import type { EpisodeEvidence } from '../../../main/results/episodes/episode-evidence.ts';
-import type { Reader } from './readers.ts';
-import type { Failure, WriterPlan } from './scenario.ts';
-import type { Progress, Write } from './writers.ts';
+import type { ClientResult, Episode, FailureResultView } from '../../../../main/contract/episode-views.ts';
+import type { JournalEvent } from '../../../../main/contract/views.ts';
+import type { EpisodeEvidence } from '../../../../main/results/episodes/episode-evidence.ts';
+import type { Reader } from '../readers.ts';
+import type { Failure, WriterPlan } from '../scenario.ts';
+import type { Progress, Write } from '../writers.ts';
 
 export type Truth = {
   readonly plan: WriterPlan;

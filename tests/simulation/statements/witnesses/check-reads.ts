@@ -1,6 +1,6 @@
 // Compares the waits and the repeated fetches in results with the responses that the simulated consumers received.
 
-import { sumIntervals, largestInterval, unknown } from '../../../main/core/interval.ts';
+import { sumIntervals, largestInterval, unknown } from '../../../../main/core/interval.ts';
 import { timesOf, type ActRecord, type ReaderTruth, type Row } from './act-record.ts';
 import { forEachGroup, listWritersFor } from './check-pauses.ts';
 import { sum, type Rules } from './rules.ts';

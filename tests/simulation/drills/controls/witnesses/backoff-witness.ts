@@ -1,8 +1,8 @@
 // Records when the followers of a simulated cluster wait before they fetch a partition again. Such a follower is
 // behind, although its broker works and it stays in the ISR.
 
-import { ReplicaFetcher } from '../../../../main/broker/replication/replica-fetcher.ts';
-import type { SimulatedWorld } from '../../../../main/runtime/simulated/simulated-world.ts';
+import { ReplicaFetcher } from '../../../../../main/broker/replication/replica-fetcher.ts';
+import type { SimulatedWorld } from '../../../../../main/runtime/simulated/simulated-world.ts';
 
 type Backoff = {
   readonly topic: string;

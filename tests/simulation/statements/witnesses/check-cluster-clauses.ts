@@ -1,10 +1,10 @@
 // Checks each clause about brokers and partitions against the actions that were carried out, and the brokers' own events.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Fault, FaultKind } from '../../../main/core/faults/faults.ts';
+import type { Fault, FaultKind } from '../../../../main/core/faults/faults.ts';
 import { isRounded, matching, readCount, readIds, readNames, type Clause, type ClauseRule } from './clauses.ts';
 import { isInPeriodOf, listEntries, listTakeovers } from './journal-facts.ts';
-import type { Failure } from './scenario.ts';
+import type { Failure } from '../scenario.ts';
 
 /** The actions for which each verb is true. */
 const brokerVerbs: Readonly<Record<string, readonly Failure['kind'][]>> = {

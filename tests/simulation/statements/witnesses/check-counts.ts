@@ -1,6 +1,6 @@
 // Compares the counts in the rows with the truth: the outcomes that each producer saw, and the contents of the logs.
 
-import type { Interval } from '../../../main/core/interval.ts';
+import type { Interval } from '../../../../main/core/interval.ts';
 import { forEachProducer, sum, type Producer, type RowsAndTruths, type Rules } from './rules.ts';
 
 const slowMsMin = 250;

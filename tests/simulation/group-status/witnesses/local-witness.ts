@@ -1,11 +1,11 @@
 // Compares what a local cluster states about a group with the behavior of its generated consumer.
 
-import type { GroupStatus, GroupStatusCause } from '../../../main/contract/views.ts';
-import type { GroupTrouble } from '../../../main/contract/group-trouble.ts';
-import type { StuckClient } from '../../../main/contract/stuck-clients.ts';
-import type { RefusalReason } from '../../../main/core/clients/refusals.ts';
-import type { Behavior, LocalGroup } from './local-consumers.ts';
-import { transactionMs } from './workload.ts';
+import type { GroupStatus, GroupStatusCause } from '../../../../main/contract/views.ts';
+import type { GroupTrouble } from '../../../../main/contract/group-trouble.ts';
+import type { StuckClient } from '../../../../main/contract/stuck-clients.ts';
+import type { RefusalReason } from '../../../../main/core/clients/refusals.ts';
+import type { Behavior, LocalGroup } from '../local-consumers.ts';
+import { transactionMs } from '../workload.ts';
 
 export type LocalStatement = {
   readonly status: GroupStatus | null;

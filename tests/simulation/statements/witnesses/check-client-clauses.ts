@@ -2,11 +2,11 @@
 // compare with the truth. Everything else is compared with the client's own account.
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Claim, ClaimMeasure } from '../../../main/contract/claims.ts';
-import type { ClientPeriod, ClientResult, GapStart, Silence } from '../../../main/contract/episode-views.ts';
-import type { Wait } from '../../../main/contract/waits.ts';
-import { burstMs, pauseMsMin } from '../../../main/core/clients/pauses.ts';
-import { findLongestGap } from '../../support/longest-gap.ts';
+import type { Claim, ClaimMeasure } from '../../../../main/contract/claims.ts';
+import type { ClientPeriod, ClientResult, GapStart, Silence } from '../../../../main/contract/episode-views.ts';
+import type { Wait } from '../../../../main/contract/waits.ts';
+import { burstMs, pauseMsMin } from '../../../../main/core/clients/pauses.ts';
+import { findLongestGap } from '../../../support/longest-gap.ts';
 import { timesOf, type Truth } from './act-record.ts';
 import {
   isRounded,

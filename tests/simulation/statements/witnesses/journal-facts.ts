@@ -1,7 +1,7 @@
 // Reads the changes of leaders from the brokers' own events, without the code that assembles episodes from them.
 
-import type { JournalEvent } from '../../../main/contract/views.ts';
-import type { JournalEntry } from '../../../main/core/journal.ts';
+import type { JournalEvent } from '../../../../main/contract/views.ts';
+import type { JournalEntry } from '../../../../main/core/journal.ts';
 import type { ActRecord, StatedResult } from './act-record.ts';
 
 type Entry<Kind> = JournalEntry & { readonly kind: Kind; readonly atMs: number; readonly source: string };

@@ -1,8 +1,8 @@
 // Compares a group's status with the records that its consumers really processed.
 // The delays are those of main/cluster/lag/README.md.
 
-import type { GroupStatus } from '../../../main/contract/views.ts';
-import { findNextRecord, transactionMs, type Cursor, type Group, type Period, type Workload } from './workload.ts';
+import type { GroupStatus } from '../../../../main/contract/views.ts';
+import { findNextRecord, transactionMs, type Cursor, type Group, type Period, type Workload } from '../workload.ts';
 
 export const pollMs = 2000;
 const stallMs = 60_000;

@@ -1,7 +1,7 @@
 // Holds each sentence about the mechanism of a pause to the simulation's state during that pause.
 
-import { hasWorkingLeader, momentMs, type CheckedRun, type Moment } from './casual-run.ts';
-import { tightQuota } from './generate-casual-drill.ts';
+import { hasWorkingLeader, momentMs, type CheckedRun, type Moment } from '../casual-run.ts';
+import { tightQuota } from '../generate-casual-drill.ts';
 import { duration, parseDuration, type Words } from './sentence-words.ts';
 
 export type PauseTruth = {

@@ -1,9 +1,9 @@
 // Holds the clients, partitions, counts and durations in the statement of a harm to the witnesses.
 
-import type { Period } from '../../../../main/contract/episode-views.ts';
-import type { SeenOffset } from '../witnesses/offset-witness.ts';
-import { hasWorkingLeader, listMoments, marginMs, momentMs, type CheckedRun } from './casual-run.ts';
-import { addedPartitions, topic } from './generate-casual-drill.ts';
+import type { Period } from '../../../../../main/contract/episode-views.ts';
+import type { SeenOffset } from '../../witnesses/offset-witness.ts';
+import { hasWorkingLeader, listMoments, marginMs, momentMs, type CheckedRun } from '../casual-run.ts';
+import { addedPartitions, topic } from '../generate-casual-drill.ts';
 import { duration, parseDuration, type Words } from './sentence-words.ts';
 
 /** `client` is the subject of the statement, and `pause` is the period that it is about, if there is one. */

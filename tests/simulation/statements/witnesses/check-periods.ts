@@ -1,13 +1,13 @@
 // Compares the periods in a result's lanes, and its claims about unusable leaders, with the simulated clients' progress.
 
-import type { ClientPeriod, ClientResult } from '../../../main/contract/episode-views.ts';
-import { pauseMsMin } from '../../../main/core/clients/pauses.ts';
-import { findLongestGap } from '../../support/longest-gap.ts';
+import type { ClientPeriod, ClientResult } from '../../../../main/contract/episode-views.ts';
+import { pauseMsMin } from '../../../../main/core/clients/pauses.ts';
+import { findLongestGap } from '../../../support/longest-gap.ts';
 import { timesOf, type ActRecord, type ReaderTruth, type StatedResult, type Truth } from './act-record.ts';
 import { listWritersFor } from './check-pauses.ts';
 import { listEntries } from './journal-facts.ts';
 import { forEachResult, listProblems, sum, type Problems, type Rule, type Rules } from './rules.ts';
-import type { Failure } from './scenario.ts';
+import type { Failure } from '../scenario.ts';
 
 const toleranceMs = 500;
 /** Consecutive acknowledgements share a receipt for a second, and a loss can begin within one. */

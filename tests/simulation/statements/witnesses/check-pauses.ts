@@ -1,9 +1,9 @@
 // Compares the pauses in results with the times at which the simulated clients received acknowledgements and records.
 
-import type { GapStart } from '../../../main/contract/episode-views.ts';
-import { largestInterval, type Interval } from '../../../main/core/interval.ts';
-import { burstMs } from '../../../main/core/clients/pauses.ts';
-import { findLongestGap } from '../../support/longest-gap.ts';
+import type { GapStart } from '../../../../main/contract/episode-views.ts';
+import { largestInterval, type Interval } from '../../../../main/core/interval.ts';
+import { burstMs } from '../../../../main/core/clients/pauses.ts';
+import { findLongestGap } from '../../../support/longest-gap.ts';
 import { listRows, timesOf, type ActRecord, type ReaderTruth, type Row, type Truth } from './act-record.ts';
 import {
   forEachProducer,

@@ -1,9 +1,9 @@
 // Compares the causes that a connection names for a group with the mistakes that the workload really made.
 
-import type { GroupTrouble } from '../../../main/contract/group-trouble.ts';
-import type { GroupView } from '../../../main/contract/views.ts';
+import type { GroupTrouble } from '../../../../main/contract/group-trouble.ts';
+import type { GroupView } from '../../../../main/contract/views.ts';
 import { pollMs } from './witness.ts';
-import { churnMs, findNextRecord, isDuring, type Group, type Period, type Workload } from './workload.ts';
+import { churnMs, findNextRecord, isDuring, type Group, type Period, type Workload } from '../workload.ts';
 
 export type CauseStatement = {
   readonly cause: string | undefined;

@@ -1,8 +1,8 @@
 // Derives from the logs how many duplicates the results of an act must state.
 
-import type { FailureResultView } from '../../../main/contract/episode-views.ts';
-import type { Failure } from './scenario.ts';
-import type { Write } from './writers.ts';
+import type { FailureResultView } from '../../../../main/contract/episode-views.ts';
+import type { Failure } from '../scenario.ts';
+import type { Write } from '../writers.ts';
 
 /** The number of copies of each record in the logs, by the record's id. */
 type Copies = ReadonlyMap<string, number>;

@@ -1,9 +1,9 @@
 // Reads the segment files of a simulated cluster's leaders, and remembers the records that retention deletes.
 
-import type { SimulatedCluster } from '../../../main/host/simulation/simulated-cluster.ts';
-import type { Disk } from '../../../main/runtime/runtime.ts';
-import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
-import { readBatchRecords } from '../../../main/wire/records/record.ts';
+import type { SimulatedCluster } from '../../../../main/host/simulation/simulated-cluster.ts';
+import type { Disk } from '../../../../main/runtime/runtime.ts';
+import { iterateBatches } from '../../../../main/wire/records/record-batch.ts';
+import { readBatchRecords } from '../../../../main/wire/records/record.ts';
 
 export class LogWitness {
   readonly #cluster: SimulatedCluster;
