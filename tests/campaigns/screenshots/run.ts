@@ -11,7 +11,7 @@
 // - `--theme dark|light`: capture only this theme
 // - `--size WxH`: window size (default 1280x800)
 
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
@@ -26,6 +26,8 @@ import { shrinkPng } from './small-png.ts';
 
 const bytesMax = 200 * 1024;
 const animationName = 'lost-records';
+/** The header shows the end of a project's path, which must not depend on the location of this checkout. */
+const exampleCopy = 'highwater/docs/examples/shop';
 
 const { values } = parseArgs({
   options: {
@@ -53,7 +55,7 @@ try {
   await takeAll('services', ['--no-demo'], ({ ready }) =>
     startShopServices(ready.bootstrap, ['payments', 'shipping', 'audit']),
   );
-  await takeAll('drilled', ['--file', join(root, 'docs/examples/shop/highwater.yaml'), '--services']);
+  await takeAll('drilled', ['--file', `${exampleCopy}/highwater.yaml`, '--services']);
   await takeAll('secured', ['--sasl', '--user', 'checkout:secret', '--config', authorizerConfig], async ({ uiUrl }) => {
     const client = await WebSocketApiClient.connect(uiUrl);
     await populateSecuredCluster(client);
@@ -108,10 +110,11 @@ async function withApp(options: readonly string[], use: (app: TestCluster) => Pr
   }
 }
 
-/** Starts the app with a named cluster and its own home, in a directory that holds the probe guide's service. */
+/** Starts the app with a named cluster and its own home, beside the example and the probe guide's service. */
 function startAppInProject(directory: string, options: readonly string[]): Promise<TestCluster> {
   const guide = readFileSync(join(root, 'docs/guides/probe.md'), 'utf8');
   writeFileSync(join(directory, 'service.mjs'), /```js\n(.*?)```/s.exec(guide)?.[1] ?? '');
+  cpSync(join(root, 'docs/examples/shop'), join(directory, exampleCopy), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(directory, 'node_modules'), 'junction');
   process.chdir(directory);
   const home = join(directory, '.highwater');
