@@ -9,7 +9,7 @@
   import { brokerStatus, summarizePartitions } from '../../state/replica-rows.ts';
   import { sumTotalRecordRates, sumKnownRates, formatRateSum } from '../../state/rate-sum.ts';
   import { formatTime } from '../../text/date-time.ts';
-  import { formatAge, formatBytes, formatCount, formatDuration, plural } from '../../text/format.ts';
+  import { formatAge, formatBytes, formatCount, formatDuration, plural, unknownValueText } from '../../text/format.ts';
   import { describeQuorum } from '../../text/quorum-words.ts';
   import { brokerStatusStyles } from '../../state/status-styles.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
@@ -41,6 +41,16 @@
   const notableAgeMs = 9000;
   const pollAgeMs = $derived(external?.lookedWallMs ? cluster.engineNowMs - external.lookedWallMs : 0);
   const showsPollAge = $derived(freshness === 'live' && pollAgeMs > notableAgeMs);
+  /** A rate is the growth between the last two polls, so it says nothing about the time since then. */
+  const isRateOld = $derived(
+    pollAgeMs > notableAgeMs || external?.isOld === true || (freshness !== 'live' && freshness !== 'paused'),
+  );
+  const rateTip = $derived(
+    isRateOld
+      ? `The present write rate is unknown. The last measurement was ${formatRateSum(userMessageRate)} records/s.`
+      : `Records written per second, without internal topics${external === null ? ', over the last 2 s' : ''}\n` +
+          `With internal topics, which hold committed offsets: ${formatRateSum(totalMessageRate)}/s`,
+  );
   /** Failed polls cause updates too, so the age of the last update would understate the age of the data. */
   const staleSince = $derived(
     external?.lookedWallMs ? `at ${formatTime(external.lookedWallMs)}` : formatAge(cluster.ageMs),
@@ -76,14 +86,7 @@
         ? 'no active controller'
         : 'controller not reported'}
   </span>
-  <span
-    class="item"
-    data-tip="Records written per second, without internal topics{external === null
-      ? ', over the last 2 s'
-      : ''}&#10;With internal topics, which hold committed offsets: {formatRateSum(totalMessageRate)}/s"
-  >
-    {formatRateSum(userMessageRate)} records/s
-  </span>
+  <span class="item" data-tip={rateTip}>{isRateOld ? unknownValueText : formatRateSum(userMessageRate)} records/s</span>
   {#if external === null}
     <span
       class="item"
