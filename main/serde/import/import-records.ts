@@ -241,7 +241,7 @@ function columnBytes(
   }
   if (cell === null || (isJsonText && cell === 'null')) return null;
   if (isSkipped) return placeholder;
-  if (isJsonText) return jsonFieldToBytes(cell[0] === '"' ? cell : onOneLine(cell));
+  if (isJsonText) return jsonFieldToBytes(cell[0] === '"' ? cell : onOneLine(cell), column);
   if (!layout.isExport) return encodeUtf8Pooled(cell);
   return layout.table.columns.includes('timestampType') ? csvCellToBytes(cell) : legacyCsvCellToBytes(cell);
 }
@@ -344,7 +344,9 @@ function headersOf(text: string | null): readonly RecordHeader[] {
     item.startsWith('"') || (index % 2 === 1 && item === 'null');
   if (items !== null && items.length % 2 === 0 && items.every(isNameOrValue)) {
     return items.flatMap((item, index) =>
-      index % 2 === 0 ? [{ key: JSON.parse(item) as string, value: jsonFieldToBytes(items[index + 1] ?? 'null') }] : [],
+      index % 2 === 0
+        ? [{ key: JSON.parse(item) as string, value: jsonFieldToBytes(items[index + 1] ?? 'null', `header ${item}`) }]
+        : [],
     );
   }
   if (isJson(json) || !/^[^:,]+:/.test(json)) return parseJsonHeaders(json);

@@ -21,7 +21,7 @@ import type { InputFormDescription } from '../schemas/forms/form-type.ts';
 import { buildFormForSchema } from '../schemas/forms/value-form.ts';
 import { addConfluentFraming } from '../schemas/framing.ts';
 import { createMessageWriter, type ValueWriter, type WriterSchema } from '../schemas/message-writer.ts';
-import { SchemaValueError } from '../schemas/value-problem.ts';
+import { LoneSurrogate, SchemaValueError } from '../schemas/value-problem.ts';
 
 /** `message` is the Protobuf message type, or null for the first one. */
 export type ImportSchema = WriterSchema & { readonly message: string | null };
@@ -74,7 +74,8 @@ export function createSchemaTextEncoder(schema: ImportSchema): SchemaTextEncoder
           if (isStructure && !isOnlyText) throw new SchemaValueError([], `not valid JSON: ${error.message}`);
           return writer.write(text);
         }
-        if (isStructure || error instanceof AmbiguousDecimal || !accepts(writer, text)) throw error;
+        const isFinal = error instanceof AmbiguousDecimal || error instanceof LoneSurrogate;
+        if (isStructure || isFinal || !accepts(writer, text)) throw error;
         return writer.write(text);
       }
     },

@@ -25,6 +25,7 @@
 // CSV files from earlier Highwater versions have no timestampType column. In those files the apostrophe escapes only
 // formulas. Their empty cells are read as null, although the original may have been an empty string.
 
+import { describeLoneSurrogate } from '../json/lone-surrogate.ts';
 import {
   encodeBase64,
   decodeBase64,
@@ -160,8 +161,8 @@ export function parseJsonRecord(text: string): RecordFromFile {
     offset: parseIntegerField('offset', plain('offset')),
     timestamp: parseTimestamp(plain('timestamp')),
     timestampType: plain('timestampType') ?? createTime,
-    key: jsonFieldToBytes(parts.get('key') ?? 'null'),
-    value: jsonFieldToBytes(parts.get('value') ?? 'null'),
+    key: jsonFieldToBytes(parts.get('key') ?? 'null', 'key'),
+    value: jsonFieldToBytes(parts.get('value') ?? 'null', 'value'),
     headers: parseJsonHeaders(parts.get('headers') ?? 'null'),
   };
 }
@@ -250,10 +251,13 @@ function jsonOfDecodedText(text: string): string {
   return isJson(text) ? text.replace(/[\r\n]+/g, ' ') : JSON.stringify(text);
 }
 
-export function jsonFieldToBytes(text: string): Uint8Array | null {
+/** Throws RecordTextError, which names the `field`, for a string that UTF-8 cannot encode. */
+export function jsonFieldToBytes(text: string, field: string): Uint8Array | null {
   if (text === 'null') return null;
-  if (text.startsWith('"')) return encodeUtf8Pooled(parseJsonString(text));
-  return unwrapBase64(text) ?? encodeUtf8Pooled(text);
+  if (!text.startsWith('"')) return unwrapBase64(text) ?? encodeUtf8Pooled(text);
+  const string = parseJsonString(text);
+  if (!string.isWellFormed()) throw new RecordTextError(`${field}: ${describeLoneSurrogate(string)}`);
+  return encodeUtf8Pooled(string);
 }
 
 /** Returns the JSON text of the "decoded" member of a {"base64":"…"} wrapper, or null if there is none. */
@@ -298,7 +302,11 @@ function jsonOfHeaders<Value>(
 export function parseJsonHeaders(text: string): readonly RecordHeader[] {
   if (text === 'null') return [];
   const members = jsonMembers(text);
-  if (members !== null) return members.map((member) => ({ key: member.name, value: jsonFieldToBytes(member.text) }));
+  if (members !== null)
+    return members.map((member) => ({
+      key: member.name,
+      value: jsonFieldToBytes(member.text, `header ${member.name}`),
+    }));
   const items = jsonItems(text);
   if (items === null) throw new RecordTextError('headers are a JSON object, or a list of {"key": …, "value": …}');
   return items.map((item) => {
@@ -309,7 +317,7 @@ export function parseJsonHeaders(text: string): readonly RecordHeader[] {
     const value = parts.get('value') ?? parts.get('stringValue');
     const other = value === undefined ? [...parts.keys()].find((name) => name !== 'key') : undefined;
     if (other !== undefined) throw new RecordTextError(`the header ${key} has "${other}" instead of "value"`);
-    return { key: parseJsonString(key), value: jsonFieldToBytes(value ?? 'null') };
+    return { key: parseJsonString(key), value: jsonFieldToBytes(value ?? 'null', `header ${key}`) };
   });
 }
 

@@ -1,5 +1,6 @@
 // The error for a value that does not match its schema, including the path within the value. The module does no I/O.
 
+import { describeLoneSurrogate } from '../json/lone-surrogate.ts';
 import { printJson, type Json, JsonNumber } from '../json/json-tree.ts';
 
 export type ValuePath = readonly (string | number)[];
@@ -16,6 +17,9 @@ export class SchemaValueError extends Error {
     this.reason = reason;
   }
 }
+
+/** No other branch of a union, and no other reading of the text, is tried after this error. */
+export class LoneSurrogate extends SchemaValueError {}
 
 /** Formats a path like `items[2].price`. */
 export function formatValuePath(path: ValuePath): string {
@@ -38,6 +42,12 @@ export class ValuePathTracker {
     throw new SchemaValueError(this.path, reason);
   }
 
+  /** Returns the text, unless UTF-8 cannot encode it. An encoder would silently write U+FFFD instead. */
+  requireUnicode(text: string): string {
+    if (!text.isWellFormed()) throw new LoneSurrogate(this.path, describeLoneSurrogate(text));
+    return text;
+  }
+
   within<Result>(part: string | number, write: () => Result): Result {
     this.#path.push(part);
     const result = write();
@@ -53,7 +63,7 @@ export class ValuePathTracker {
       write();
       return null;
     } catch (error) {
-      if (!(error instanceof SchemaValueError)) throw error;
+      if (!(error instanceof SchemaValueError) || error instanceof LoneSurrogate) throw error;
       this.#path.length = depth;
       return error;
     }

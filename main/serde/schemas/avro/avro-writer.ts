@@ -115,7 +115,7 @@ class AvroWriter {
         if (!isObject(value)) return this.#fail('an object', value);
         return this.#block(value.size, () => {
           for (const [key, each] of value) {
-            this.out.avroString(key);
+            this.out.avroString(this.#tracker.requireUnicode(key));
             this.#tracker.within(key, () => this.write(resolved.items, each));
           }
         });
@@ -271,7 +271,8 @@ class AvroWriter {
       case 'string':
         if (logical?.kind === 'uuid' && typeof value === 'string' && uuidDigits(value) === null)
           return this.#fail('a UUID like "123e4567-e89b-42d3-a456-426614174000"', value);
-        return typeof value === 'string' ? this.out.avroString(value) : this.#fail('a string', value);
+        if (typeof value !== 'string') return this.#fail('a string', value);
+        return this.out.avroString(this.#tracker.requireUnicode(value));
       case 'bytes':
         if (logical?.kind === 'decimal') return this.#bytes(encodeTwosComplement(this.#decimal(logical, value)));
         return this.#bytes(this.#bytesOf(value));

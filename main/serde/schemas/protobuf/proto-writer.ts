@@ -176,7 +176,7 @@ class ProtoWriter {
     switch (type.name) {
       case 'string':
         if (typeof value !== 'string') return this.#fail('a string', value);
-        return out.protoString(value);
+        return out.protoString(this.#tracker.requireUnicode(value));
       case 'bytes': {
         const bytes = typeof value === 'string' ? parseProtobufBytes(value) : null;
         return writeLengthAndBytes(out, bytes ?? this.#fail('Base64, or 0x and pairs of hex digits,', value));
