@@ -118,3 +118,14 @@ test('rewrites commands, a host and a port in two variables, and localhost on th
     false,
   );
 });
+
+test.each([
+  ['kafka-topics --create --topic orders', false],
+  ['sh -c "until kafka-topics --list 2>&1; do sleep 1; done && kafka-topics --create --topic orders; echo ok"', false],
+  ['sh -c "kafka-topics --create --topic orders && psql -f seed.sql"', true],
+])('a topic creator is listed as not converted only if it does more: %s', (command, isListed) => {
+  const services = { kafka: { image: 'apache/kafka' }, init: { image: 'apache/kafka', command } };
+  const { file, skipped } = convertFilesToProjectFile([{ where: 'compose.yaml', text: JSON.stringify({ services }) }]);
+  expect(Object.keys(file.topics ?? {})).toEqual(['orders']);
+  expect(skipped.some((note) => note.includes('service init'))).toBe(isListed);
+});

@@ -14,6 +14,19 @@ export function findComposeTopics(service: ComposeService): RawTopicDefinition[]
   ];
 }
 
+/** The shell's own words, which can precede a command. */
+const shellPrefix = /^(?:["'(){}!\s]|(?:\S*\/)?(?:ba)?sh\b|-\w+\b|(?:if|then|else|until|while|do|exec)\b)+/;
+/** Commands that wait, print or call a tool whose unconverted uses have notes of their own. */
+const harmlessCommand =
+  /^(?:$|#|\w+=[^\s$`]*$|(?:\S*\/)?(?:kafka-(?:topics|configs|broker-api-versions)|rpk|cub|nc|echo|printf|sleep|set|true|exit|for|done|fi)\b)/;
+
+/** Whether nothing is lost if the cluster creates the service's topics, and the service itself never runs. */
+export function onlyManagesTopics({ script, fields }: ComposeService): boolean {
+  if ('extends' in fields || ('build' in fields && script === '')) return false;
+  const commands = script.replaceAll(/\\\n|\d?>&\d/g, ' ').split(/\n(?!\s*--)|[;&|]/);
+  return commands.every((command) => harmlessCommand.test(command.replace(shellPrefix, '').trim()));
+}
+
 /**
  * Parses the KAFKA_CREATE_TOPICS or CREATE_TOPICS variable of the wurstmeister and Debezium Docker images. Each entry
  * has the form `NAME:PARTITIONS:REPLICAS[:CLEANUP_POLICY]`.

@@ -19,7 +19,7 @@ import type { ComposeFile } from './compose-merge.ts';
 import { assignComposeRoles, mentionsAddress, type ComposeRoles } from './compose-roles.ts';
 import { readComposeServices, type ComposeService } from './compose-services.ts';
 import { brokerSettingsOf, convertBrokerSettings, type ComposeBroker } from './compose-settings.ts';
-import { findComposeTopics } from './compose-topics.ts';
+import { findComposeTopics, onlyManagesTopics } from './compose-topics.ts';
 import { asMapping, parseNonNegativeInteger, parseConfigValues, type RawTopicDefinition } from './conversion.ts';
 
 export type DockerComposeConversion = {
@@ -62,7 +62,8 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
     else if (clients.includes(service) || roles.tools.includes(name)) return found;
     else if (found.length === 0 && isUnrelated(service))
       (canRun && 'env_file' in service.fields ? unknown : unrelated).push(name);
-    else reportUnread(service, found.length > 0);
+    else if (roles.replaced.get(name) !== 'topic-creator' || !onlyManagesTopics(service))
+      reportUnread(service, found.length > 0);
     return found;
   });
   const brokers = services
@@ -117,7 +118,7 @@ function reportUnread({ name, role, fields, script, skipAt }: ComposeService, cr
       ? 'it is not a broker or a schema registry'
       : 'it has no image; if it overrides a service, also name the file that defines it',
   };
-  if (createsTopics) reasons.other = 'only its commands that create or change topics are read';
+  if (createsTopics) reasons.other = 'its topics are converted, but its other commands are not';
   if (role !== 'broker' && role !== 'registry') skipAt()(`service ${name}: ${reasons[role]}`);
   if ('extends' in fields) skipAt('extends')(`extends of service ${name}: other files are not read`);
   if (role !== 'broker') return;
