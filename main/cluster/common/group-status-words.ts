@@ -41,7 +41,7 @@ export function explainMissingCommits(judgment: GroupJudgment): string {
     return ` It commits in other partitions, so ${failure}, or it may have paused the partition.`;
   if (observedCommits === 'earlier') return ` It committed earlier, so its handler may be hung, or ${failure}.`;
   const unfetched = judgment.isFetchObserved ? '' : 'it may not be fetching at all, ';
-  return ` No commit of it has been observed, so ${unfetched}its handler may be hung, ${failure}, or its commits may be switched off.`;
+  return ` No commit has been observed since this member appeared, so ${unfetched}its handler may be hung, ${failure}, or its commits may be switched off.`;
 }
 
 /** Returns the compressed batch at which the last consumer disconnected, with a leading space, or an empty string. */

@@ -114,6 +114,22 @@ it('does not add the rebalance of a fresh start to those that had ended before i
   expect(diagnose(...loop, at('group.offsetsReset', 55_000), ...rebalances(58_000))).toBeUndefined();
 });
 
+it('counts a clean restart once, but every rebalance of a member that times out', () => {
+  const at = (monotonicMs: number, entry: object) => ({ monotonicMs, entry }) as JournalEvent;
+  const diagnose = (removal: object, ...times: number[]) => {
+    const events = times.flatMap((atMs) => [
+      at(atMs, { kind: 'group.memberRemoved', reason: 'it left', ...removal }),
+      at(atMs, { kind: 'group.rebalancing' }),
+      at(atMs + 6000, { kind: 'group.rebalancing' }),
+    ]);
+    return diagnoseGroup(groupOf(), evidenceOf([], { events }))?.cause;
+  };
+  expect(diagnose({}, 38_000, 52_000)).toBeUndefined();
+  expect(diagnose({}, 10_000, 24_000, 38_000, 52_000)).toBe('rebalances');
+  expect(diagnose({ expiredSessionMs: 6000 }, 38_000, 52_000)).toBe('rebalances');
+  expect(diagnose({ reason: 'consumer poll timeout has expired.' }, 38_000, 52_000)).toBe('rebalances');
+});
+
 it('reports a rebalance that waits for a member, but not one that has just started', () => {
   const diagnose = (monotonicMs: number) => {
     const events = [{ monotonicMs, entry: { kind: 'group.rebalancing' } } as JournalEvent];

@@ -12,6 +12,7 @@ import {
   findSharedLibrarySettings,
   type LibrarySettings,
 } from '../common/client-settings.ts';
+import { pollTimeoutReason } from './group-incidents.ts';
 import { clientOf } from './group-signals.ts';
 
 type ReadPartition = Pick<GroupPartitionView, 'topic' | 'partition' | 'logStartOffset'> & {
@@ -229,15 +230,30 @@ function explainRebalances({ events, monotonicMs }: DiagnosisEvidence): GroupDia
   const timesOf = (list: readonly JournalEvent[]): number[] =>
     list.flatMap((event) => (event.entry.kind === 'group.rebalancing' ? event.monotonicMs : []));
   // A reset of the offsets or a quiet period ends a series, and the one rebalance of the next start does not revive it.
-  const sinceReset = timesOf(
-    recent.slice(recent.findLastIndex(({ entry }) => entry.kind === 'group.offsetsReset') + 1),
-  );
+  const resetIndex = recent.findLastIndex(({ entry }) => entry.kind === 'group.offsetsReset');
+  const sinceReset = timesOf(recent.slice(resetIndex + 1));
   const first = sinceReset.findLastIndex((atMs, index) => atMs - (sinceReset[index - 1] ?? -Infinity) > settledMs);
-  if (!isConstant(sinceReset.slice(first), monotonicMs)) return undefined;
+  const series = sinceReset.slice(first);
+  if (!isConstant(series, monotonicMs)) return undefined;
+  // A clean restart causes one rebalance when the member leaves and another when it joins, but is only one interruption.
+  const withoutLeaves = timesOf(recent.filter((_, index) => !isCleanLeave(recent[index - 1])));
+  if (countBursts(withoutLeaves.filter((atMs) => series.includes(atMs))) < rebalancePeriodsMin) return undefined;
   const removal = recent.flatMap(({ entry }) => (entry.kind === 'group.memberRemoved' ? entry.reason : [])).at(-1);
   const detail = removal === undefined ? '' : ` (last member removed: ${removal.replace(/: not provided$/, '')})`;
   const sentence = `The group rebalanced ${timesOf(recent).length} times in the last minute, which keeps interrupting its consumers${detail}.`;
   return { cause: 'rebalances', sentence };
+}
+
+function isCleanLeave(event: JournalEvent | undefined): boolean {
+  if (event?.entry.kind !== 'group.memberRemoved') return false;
+  return event.entry.expiredSessionMs === undefined && !event.entry.reason.includes(pollTimeoutReason);
+}
+
+/** The instances of a service join shortly after each other, so times within one period of the first count once. */
+function countBursts(timesMs: readonly number[]): number {
+  let [count, beganMs] = [0, -Infinity];
+  for (const atMs of timesMs) if (atMs - beganMs >= rebalancePeriodMs) [count, beganMs] = [count + 1, atMs];
+  return count;
 }
 
 /** A poll shows no rebalances, and misses a member that joins and leaves before the next one. */

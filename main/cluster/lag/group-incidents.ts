@@ -8,7 +8,7 @@ import { explainGroupStatus } from '../common/group-status-words.ts';
 /** A lag that merely grows for a while is no incident. These causes of "falling behind" are. */
 const interruptions: ReadonlySet<GroupStatusCause> = new Set(['no-commit', 'disconnected', 'restarted']);
 /** The Java consumer gives this reason when it leaves its group after `max.poll.interval.ms`. */
-const pollTimeoutReason = 'poll timeout has expired';
+export const pollTimeoutReason = 'poll timeout has expired';
 
 /** An incident keeps its most specific explanation. A stall explains more than the milder states around it. */
 const specificities = { interruption: 0, stall: 1, knownCause: 2 } as const;
