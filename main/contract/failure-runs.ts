@@ -49,6 +49,8 @@ export type FailureRun = {
   readonly startedWallMs: number;
   /** Absent unless Highwater repeated an earlier run's failure. */
   readonly repeats?: RepetitionLink;
+  /** Set if Highwater only restarted nodes, to apply the defaults of a cluster that has grown. */
+  readonly isPartOfGrowth?: true;
   /** Null for the failure of a consumer alone. */
   readonly result: StoredResult | null;
   readonly consumerFailure: ConsumerFailureAccount | null;

@@ -73,7 +73,10 @@ export class FailureRuns {
       const summary = `${path} is damaged or cannot be read.`;
       return { runId, title: 'An unreadable failure', startedWallMs: wallMs, summary, tone: 'muted', bar: [] };
     });
-    const summaries = [...byId.values()].map((run): FailureRunSummary => ({
+    // The user did not cause these restarts, so they are news only if they may have cost records.
+    const isNews = ({ isPartOfGrowth, result }: Pick<FailureRun, 'isPartOfGrowth' | 'result'>): boolean =>
+      isPartOfGrowth !== true || result?.hasLoss === true || result?.mayHaveLoss === true;
+    const summaries = [...byId.values()].filter(isNews).map((run): FailureRunSummary => ({
       ...summarizeFailureRun(run),
       ...(run.repeats && { repeatedRunId: run.repeats.runId }),
     }));

@@ -36,6 +36,9 @@ export type FailureRecorderOptions = {
 /** The removal of a group member whose partitions may still be taken over. */
 type Expiry = { readonly event: JournalEvent; groupEventMs: number };
 
+/** The circumstances in which a result began. */
+type Origin = { readonly repeats: RepetitionLink | null; readonly isDuringGrowth: boolean };
+
 /** This outlasts Kafka's default session timeout of 45 s, so a consumer's failure is recorded from its beginning. */
 const recentMs = 60_000;
 const eventsMax = 20_000;
@@ -53,7 +56,7 @@ export class FailureRecorder {
   /** The latest removal in each group, by group id. */
   readonly #expiries = new Map<string, Expiry>();
   /** The status of each of the tracker's results, by its start time. */
-  #known = new Map<number, { readonly repeats: RepetitionLink | null; readonly isFinished: boolean }>();
+  #known = new Map<number, Origin & { readonly isFinished: boolean }>();
   #progress: { readonly sinceMs: number; dueMs: number } | null = null;
 
   constructor(options: FailureRecorderOptions) {
@@ -139,8 +142,11 @@ export class FailureRecorder {
     const before = this.#known;
     this.#known = new Map(
       results.map(({ startWallMs, isFinal }) => {
-        const { repeats } = before.get(startWallMs) ?? { repeats: this.#options.findRepeatedRun() };
-        return [startWallMs, { repeats, isFinished: isFinal }];
+        const origin = before.get(startWallMs) ?? {
+          repeats: this.#options.findRepeatedRun(),
+          isDuringGrowth: this.#options.tracker.state.facts.fleet?.replicationStage === 'restart',
+        };
+        return [startWallMs, { ...origin, isFinished: isFinal }];
       }),
     );
     for (const result of results) {
@@ -165,10 +171,13 @@ export class FailureRecorder {
     );
     const consumer = removal === undefined ? null : this.#describe(removal);
     const causes = joinCauses(listCauses(episode.failures, createNodeNamer(episode.controllerIds)));
-    const repeats = this.#known.get(startWallMs)?.repeats;
+    const { repeats, isDuringGrowth = false } = this.#known.get(startWallMs) ?? {};
+    const isPartOfGrowth = isDuringGrowth && episode.failures.every(({ kind }) => kind === 'stopped');
+    const title = isPartOfGrowth ? 'Rolling restart while the cluster grew' : capitalize(causes || 'a leader changed');
     return {
       runId: toFailureRunId(startWallMs),
-      title: `${capitalize(causes || 'a leader changed')}${repeats ? ', repeated' : ''}`,
+      title: `${title}${repeats ? ', repeated' : ''}`,
+      ...(isPartOfGrowth && { isPartOfGrowth }),
       ...(repeats && { repeats }),
       startedWallMs: startWallMs,
       result,

@@ -90,6 +90,8 @@ test('growing for a drill keeps the records, and overrides the low settings of t
     (await connection.request('cluster.snapshot', {})).view.partitions.map(({ inSyncMin }) => inSyncMin);
   await expect.poll(readMinimums).toEqual([2, 2, 2, 2, 2]);
   expect((await readAllRecords(kafka, 'orders')).map(({ value }) => value)).toEqual(['kept']);
+  // The restarts of the growth are not failures of the user's.
+  expect(await connection.request('failure.list', {})).toEqual([]);
 });
 
 test('broker add reports that no replica moved to a broker without a rack', async () => {
