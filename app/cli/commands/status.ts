@@ -23,12 +23,14 @@ import { formatSecuredListenerLines } from '../output/secured.ts';
 import { describeServiceState, listServiceProblems } from '../output/services.ts';
 import { formatTable } from '../output/table.ts';
 import { escapeToOneLine } from '../output/terminal.ts';
-import { selectTargetOfFolder } from '../target/project-cluster.ts';
+import { selectTargetOfFolder, warnAboutOtherCluster } from '../target/project-cluster.ts';
 import type { ClusterTarget } from '../target/select-target.ts';
 
 export async function run(args: string[]): Promise<number> {
   const parsed = parseArguments(args, commands.status);
   const target = selectTargetOfFolder(parsed);
+  const warning = target.kind === 'local' ? warnAboutOtherCluster(parsed, target.dataDir) : null;
+  if (warning !== null) console.error(`highwater: ${warning}`);
   const view = await fetchView(target);
   const declared = target.kind === 'local' && view.declaredServices?.length ? await fetchDeclared(target.dataDir) : [];
   for (const { what, reason } of view.external?.gaps ?? []) console.error(`highwater: unknown: ${what} (${reason})`);

@@ -10,6 +10,7 @@ import {
   selectDataDirOfFolder,
   selectProjectCluster,
   selectTargetOfFolder,
+  warnAboutOtherCluster,
 } from './project-cluster.ts';
 
 let root: string;
@@ -104,4 +105,14 @@ test('status and broker address the cluster of the folder’s project, unless an
   expect(locate(folder, '--cluster', 'default')).toBe(join(root, 'home', 'default'));
   vi.stubEnv('HIGHWATER_CLUSTER', 'default');
   expect(locate(folder)).toBe(join(root, 'home', 'default'));
+});
+
+test('the status of the default cluster is not mistaken for that of a project that has failed to start', () => {
+  const warn = (from: string, ...args: string[]) =>
+    warnAboutOtherCluster(parseArguments(args, commands.status), join(root, 'home', 'default'), from);
+  saveCluster('default');
+  expect(warn(folder)).toContain("the default cluster, and not this folder's project");
+  expect([warn(root), warn(folder, '--cluster', 'default')]).toEqual([null, null]);
+  saveCluster('default', join(folder, 'highwater.yaml'));
+  expect(warn(folder)).toBeNull();
 });

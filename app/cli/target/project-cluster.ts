@@ -87,6 +87,22 @@ export function selectDataDirOfFolder(parsed: ClusterSelectionArguments, working
   return preferClusterOfFolder(parsed, selectLocalDataDir(parsed), workingDirectory);
 }
 
+/** Returns a warning if nothing selects a cluster, and the one in `dataDir` does not belong to the folder's project. */
+export function warnAboutOtherCluster(
+  parsed: ClusterSelectionArguments,
+  dataDir: string,
+  workingDirectory = process.cwd(),
+): string | null {
+  const file = findUnselectedProject(parsed, workingDirectory);
+  if (file === null || isSetUpBy(dataDir, file)) return null;
+  return `this is about the default cluster, and not this folder's project; start that with: highwater up --file ${quotePath(file)}`;
+}
+
+function findUnselectedProject(parsed: ClusterSelectionArguments, workingDirectory: string): string | null {
+  const isSelected = hasClusterSelection(parsed) || readEnvironmentVariable('HIGHWATER_DATA') !== undefined;
+  return isSelected ? null : findProjectFile(workingDirectory);
+}
+
 function preferClusterOfFolder(parsed: ClusterSelectionArguments, dataDir: string, workingDirectory: string): string {
   const own = findClusterOfFolder(parsed, dataDir, workingDirectory);
   if (own === null) return dataDir;
@@ -100,8 +116,7 @@ function findClusterOfFolder(
   dataDir: string,
   workingDirectory: string,
 ): SavedCluster | null {
-  const isSelected = hasClusterSelection(parsed) || readEnvironmentVariable('HIGHWATER_DATA') !== undefined;
-  const file = isSelected ? null : findProjectFile(workingDirectory);
+  const file = findUnselectedProject(parsed, workingDirectory);
   if (file === null || isSetUpBy(dataDir, file)) return null;
   // The desktop app and the terminal can each have a cluster for the same file.
   const own = listSavedClusters().clusters.filter(({ path }) => isSetUpBy(path, file));
