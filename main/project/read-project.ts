@@ -29,12 +29,12 @@ export function readProject(disk: Disk, path: string): Project {
   return buildProject(path, readTextFile(disk, path), (file) => readExistingFile(disk, file));
 }
 
-/** Like `readProject`, for a process that must keep responding while the project's folder stalls. */
-export async function readProjectWithoutBlocking(path: string): Promise<Project> {
+/** Like `readProject`, for a process that must keep responding while the project's folder stalls. `edit` changes the text first. */
+export async function readProjectWithoutBlocking(path: string, edit = (text: string) => text): Promise<Project> {
   const bytes = await readFileWithoutBlocking(resolve(path), textFileBytesMax).catch((error: unknown) => {
     throw isFolderStalled(error) ? error : buildReadError(path, error);
   });
-  const text = decodeTextFile(bytes);
+  const text = edit(decodeTextFile(bytes));
   const files = new Map<string, Uint8Array | Error>();
   for (const named of listTopicPaths(parseProjectFile(text, path).file)) {
     const file = resolveBeside(path, named.path);

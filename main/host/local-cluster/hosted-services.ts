@@ -144,9 +144,18 @@ export class HostedServices {
     if (this.#phase === 'starting')
       throw new ClusterError('CLUSTER_BUSY', 'the cluster is still starting', 'try again when it is ready');
     const linked = await this.#options.readLinked();
-    if (linked.kind === 'invalid') throw linked.error;
+    const services = linked.kind === 'invalid' ? await this.#readBesideInvalid(linked, input.names) : null;
     const { manager } = await this.#load();
-    return manager.start(how, linked.kind === 'valid' ? linked.project.services : [], input);
+    return manager.start(how, services ?? (linked.kind === 'valid' ? linked.project.services : []), input);
+  }
+
+  /** A mistake in one service must not block the named others. It keeps the definition that it had before. */
+  async #readBesideInvalid({ file, error }: Extract<LinkedProject, { kind: 'invalid' }>, names?: readonly string[]) {
+    const { readValidServices } = await import('../../project/valid-services.ts');
+    const valid = file === null || names === undefined ? null : await readValidServices(file, error, names);
+    if (valid === null) throw error;
+    const kept = this.#manager?.definitions.filter(({ name }) => valid.invalidNames.includes(name)) ?? [];
+    return [...valid.services, ...kept];
   }
 
   /** The probe runs the file's present commands, so it needs the same consent as a start. */
