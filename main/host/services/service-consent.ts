@@ -95,8 +95,8 @@ function describeComposeFiles(services: readonly ProjectService[]): string[] {
 function describeService(service: ProjectService): string {
   const variables = Object.entries(service.env).map(([name, value]) => `${name}=${quote(value)}`);
   const rest = variables.length === 0 ? '' : `, with ${variables.join(' ')}`;
-  const checks = listChecks(service).map((each) => `, and a drill checks it with \`${formatCommand(each)}\``);
+  const checks = listChecks(service).map((each) => `, and a drill checks it with “${formatCommand(each)}”`);
   const place = service.compose === undefined ? ` in ${service.directory}` : '';
   const folder = place === '' && checks.length > 0 ? ` in ${service.directory}` : '';
-  return revealHidden(`${service.name} runs \`${formatCommand(service)}\`${place}${rest}${checks.join('')}${folder}`);
+  return revealHidden(`${service.name} runs “${formatCommand(service)}”${place}${rest}${checks.join('')}${folder}`);
 }

@@ -98,7 +98,7 @@ test.each([
 
 test('a question shows line breaks and invisible characters', async () => {
   const { question } = await setUp().manager.start('start', parse('a: { command: "ls\\n\\u202erm" }'), {});
-  expect(question?.risks).toEqual(['a runs `ls\\n\\u202erm` in .']);
+  expect(question?.risks).toEqual(['a runs “ls\\n\\u202erm” in .']);
 });
 
 test('an instance that keeps exiting waits longer each time, and then stays down while the others run', async () => {
