@@ -3,6 +3,8 @@
 import { connect } from 'node:net';
 import { Kafka, logLevel, type Admin, type Consumer, type Producer } from 'kafkajs';
 import { eventually, watchEphemeralCluster } from './cluster.ts';
+// A campaign has no setup file, and Node.js would warn about the negative delay of this timer.
+import './kafkajs-idle-timer.mjs';
 
 /**
  * A client of an ephemeral cluster opens no connection after that cluster has ended. kafkajs can keep retrying after
