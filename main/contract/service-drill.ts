@@ -71,6 +71,8 @@ export type DrilledService = {
   readonly processIds: readonly number[];
   /** The names of its client libraries. Absent if they are unknown, as in the drills of earlier versions. */
   readonly software?: readonly string[];
+  /** Set if one of its producers has the client id that Spring gives it. Spring reports the name of the Java client. */
+  readonly usesSpring?: true;
   /** An `absent` service was named, but never connected. If one has `ended`, no failure is known to be the cause. */
   readonly presence: 'present' | 'absent' | 'ended';
   readonly ending?: Ending;
@@ -197,6 +199,8 @@ export type ServiceDrill = {
   readonly grownFrom?: number;
   /** The mean duration of a failure in the previous drill, from which the time that is left is estimated. */
   readonly usualFailureMs?: number;
+  /** The writers that have paused, and for which the first failure waits. Absent or empty if there are none. */
+  readonly pausedWriters?: readonly string[];
   /** The kinds of failure that apply to this cluster. */
   readonly kinds: readonly FailureKind[];
   readonly services: readonly DrilledService[];

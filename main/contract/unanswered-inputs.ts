@@ -1,6 +1,12 @@
 // The inputs that a service committed during a drill's failures, and for which it wrote no result.
 
-export type InputPlace = { readonly topic: string; readonly partition: number; readonly offset: number };
+export type InputPlace = {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  /** The key, or the id that a service's `match` selects. Absent in the drills of earlier versions. */
+  readonly key?: string | undefined;
+};
 
 export type UnansweredInputs = {
   readonly failure: number;

@@ -3,11 +3,12 @@
 import { hasGivenUp, type DeclaredService } from '../contract/declared-services.ts';
 import type { ObservedProducer } from '../contract/observed-producers.ts';
 import type { DrillCriteria, DrilledProducer, DrilledService } from '../contract/service-drill.ts';
-import { nameWriter } from '../contract/service-views.ts';
+import { nameWriter, type ServiceClient } from '../contract/service-views.ts';
 import { isDefaultClientId } from '../core/clients/client-libraries.ts';
 import { isInternalTopic, offsetsTopic, transactionsTopic } from '../core/partitions/internal-topics.ts';
 import { listSoftware } from '../probe/common/program-library.ts';
 import { dialects } from '../producers/common/dialects.ts';
+import { clientLibraries } from '../producers/common/library-table.ts';
 import type { WatchedService } from './watched-service.ts';
 
 /** Returns the services that the drill judges. Without names, it leaves out the one-off commands that only read. */
@@ -53,6 +54,9 @@ export function listProducersOf({ name }: WatchedService, observed: readonly Obs
 const hasSharedWriter = ({ writtenTopics, name }: WatchedService): boolean =>
   writtenTopics.size > 0 && isDefaultClientId(name);
 
+const isSpringProducer = ({ clientId, software }: ServiceClient): boolean =>
+  clientLibraries.spring.identity?.test(`${software?.name} ${clientId}`) === true;
+
 export function describeService(service: WatchedService, facts: Partial<DrilledService>): DrilledService {
   const list = (topics: ReadonlySet<string>): string[] => [...topics].filter((each) => !isInternalTopic(each)).sort();
   const software = listSoftware(service.process?.clients ?? []);
@@ -62,6 +66,7 @@ export function describeService(service: WatchedService, facts: Partial<DrilledS
     writtenTopics: list(service.writtenTopics),
     processIds: service.process?.processIds ?? [],
     ...(software.length > 0 && { software }),
+    ...(service.process?.clients.some(isSpringProducer) && { usesSpring: true }),
     presence: 'present',
     ...(service.process === null && { knownOnlyBy: hasSharedWriter(service) ? 'defaultId' : 'ownId' }),
     hadTraffic: service.hadTraffic,

@@ -27,6 +27,8 @@ import type { WatchedService } from './watched-service.ts';
 
 const pollMs = 400;
 const startWait = { quietMs: 10_000, declaredMs: 60_000, maxMs: 5 * 60_000 };
+/** A writer counts as paused between these two lengths of its silence. After that, it may simply have finished. */
+const writerPauseMs = { min: 5000, max: 60_000 };
 /** The services work undisturbed for this long between two failures, which shows what they normally do with an input. */
 const calmMs = 5000;
 /** This outlasts the time for which a result follows a service. */
@@ -184,7 +186,22 @@ export class ServiceDrillRun {
       const isComplete = awaited.every((name) => services.some((each) => each.name === name));
       const isStarting =
         this.#nowMs < this.#startMs + startWait.declaredMs && this.#drill.services.some((each) => each.isStarting);
-      return isComplete && !isStarting && activeSinceMs.length > 0 && this.#nowMs >= changedMs + startWait.quietMs;
+      const pausedWriters = this.#listPausedWriters();
+      this.#drill = { ...this.#drill, pausedWriters };
+      const isSettled = activeSinceMs.length > 0 && this.#nowMs >= changedMs + startWait.quietMs;
+      return isComplete && !isStarting && isSettled && pausedWriters.length === 0;
+    });
+    const { pausedWriters: _, ...drill } = this.#drill;
+    this.#drill = drill;
+  }
+
+  /** A failure that begins while a source has paused meets no traffic, and would leave every service undecided. */
+  #listPausedWriters(): string[] {
+    const { traffic = [] } = this.#drill.criteria;
+    return this.#watcher.services.flatMap(({ name, writes, groups, endedMs }) => {
+      const isSource = groups.size === 0 && (writes.isSteady || traffic.includes(name));
+      const silentMs = this.#nowMs - writes.lastMs;
+      return isSource && endedMs === null && silentMs > writerPauseMs.min && silentMs < writerPauseMs.max ? name : [];
     });
   }
 

@@ -10,6 +10,7 @@
   import LiveRun from '../features/drills/runs/LiveRun.svelte';
   import RunList from '../features/drills/runs/RunList.svelte';
   import RunPage from '../features/drills/runs/RunPage.svelte';
+  import ServiceConsentDialog from '../features/cluster/services/ServiceConsentDialog.svelte';
   import ServicesActions from '../features/drills/services/ServicesActions.svelte';
   import ServicesTab from '../features/drills/services/ServicesTab.svelte';
   import { followDrill } from '../features/drills/services/shown-drill.svelte.ts';
@@ -127,6 +128,7 @@
           <LibraryActions />
         {:else if tab === 'services'}
           <ServicesActions shown={serviceDrill} />
+          <ServiceConsentDialog />
         {/if}
       {/snippet}
     </PageHead>

@@ -161,6 +161,26 @@ test('a small cluster is grown with one button, after which the drill can start'
   expect((await findButton('Start the drill')).disabled).toBe(false);
 });
 
+test('the confirmation offers to start services whose commands have not been accepted, and then the drill', async () => {
+  const stopped = plannedDrill.services.map((each) => ({ ...each, presence: 'absent', isStopped: true }) as const);
+  const unaccepted = stopped.map(({ name }) => name);
+  let plan: ServiceDrillPlan = {
+    drill: { ...plannedDrill, services: stopped },
+    obstacles: [],
+    stopped: { accepted: [], unaccepted },
+  };
+  const start = ({ token }: { token?: string | undefined }) => {
+    if (token === undefined) return { question: { risks: ['a runs “./a”'], token: 't' }, services: [] };
+    plan = { drill: plannedDrill, obstacles: [] };
+    return { question: null, services: [] };
+  };
+  const { user } = renderDrills([], { handlers: { 'serviceDrill.plan': () => plan, 'services.start': start } });
+  await user.click(await findButton('Drill my services…'));
+  await user.click(await findButton('Start all services…'));
+  await user.click(await findButton('Allow and start'));
+  await waitFor(async () => expect((await findButton('Start the drill')).disabled).toBe(false));
+});
+
 test('each row has its verdict, worst first, and one click leaves a service unchecked', async () => {
   const drills = [failedDrill];
   const leave = ({ names: unchecked }: { names: string[] }) => {

@@ -199,10 +199,14 @@ export function findAdvice(symptom: Symptom, traits: TestedProgramTraits): { cha
   return { change: selectAdvice(byLibrary, traits), price };
 }
 
-/** Returns the lines that fix a symptom in the libraries with these names, or nothing if none has been tested. */
-export function findFixCode(symptom: Symptom, software: readonly string[]): FixLines[] {
+/**
+ * Returns the lines that fix a symptom in the libraries with these names, or nothing if none has been tested. Spring is
+ * not always recognized, so its code follows that of Java for any other Java service.
+ */
+export function findFixCode(symptom: Symptom, software: readonly string[], usesSpring: boolean): FixLines[] {
   const { code = {} }: Row = adviceTable[symptom];
-  return Object.entries(code).flatMap(([name, lines]) => {
+  const entries = Object.entries(code).filter(([name]) => !(usesSpring && name === 'java' && 'spring' in code));
+  return entries.flatMap(([name, lines]) => {
     const library = codeLibraries[name as keyof CodeByLibrary];
     return software.includes(library.software) ? { title: library.title, lines } : [];
   });

@@ -3,7 +3,7 @@
 
 export type FixLines = { readonly title: string; readonly lines: readonly string[] };
 
-/** `software` is the name that the library reports. Spring reports that of the Java client, so both are shown. */
+/** `software` is the name that the library reports. Spring reports that of the Java client. */
 export const codeLibraries = {
   java: { title: 'Java', software: 'apache-kafka-java' },
   spring: { title: 'Spring Boot', software: 'apache-kafka-java' },

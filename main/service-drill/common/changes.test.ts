@@ -29,6 +29,19 @@ test('each service gets the code of its own library, and any other gets only the
   ]);
 });
 
+test('a service that is known to use Spring gets only the code for Spring', () => {
+  const drill = buildDeploy({ a: ['apache-kafka-java'] });
+  const services = drill.services.map((each) => ({ ...each, usesSpring: true }) as const);
+  const titles = listDrillChanges({ ...drill, services }).flatMap(({ code }) => code.map(({ title }) => title));
+  expect(titles).toEqual(['Spring Boot']);
+});
+
+test('the advice for missing traffic points to the declared traffic, instead of asking for some', () => {
+  const drill = buildDrill([{ name: 'a', metKinds: [] }]);
+  const [change] = listDrillChanges({ ...drill, criteria: { ...drill.criteria, traffic: ['load'] } });
+  expect(change?.advice).toBe('The traffic comes from load, whose output may show why it paused or did not arrive.');
+});
+
 test('the exported page has the code as text', () => {
   const { text } = renderReport({ drill: buildDeploy({ a: ['kafkajs'] }), previous: null }, 'html');
   expect(text).toMatch(/In KafkaJS:.*async \(\) =&gt; \{\n {2}await consumer\.stop/);

@@ -56,10 +56,11 @@ function findFix({ producers }: DrilledService, outcome: 'loses' | 'duplicates',
   return { explanation, settings, advice, action: { kind: 'fix', producerKey, lossCount } };
 }
 
-function lookUp(symptom: Symptom, { software = [], hasCheck }: DrilledService): Content {
+function lookUp(symptom: Symptom, { software = [], usesSpring, hasCheck }: DrilledService): Content {
   const hasExternalSink = hasCheck === true;
   // The code that commits after a write waits for a producer, which does not make a result outside Kafka safe.
-  const code = hasExternalSink && symptom === 'commits-first' ? [] : findFixCode(symptom, software);
+  const code =
+    hasExternalSink && symptom === 'commits-first' ? [] : findFixCode(symptom, software, usesSpring === true);
   // Beside code, the general rule is enough. The words for Java would be wrong for Spring, which reports the same name.
   const hints = code.length > 0 || software.includes('apache-kafka-java') ? [] : software;
   const { change, price } = findAdvice(symptom, { hints, hasExternalSink, usesShareGroup: false, onlyProduces: false });

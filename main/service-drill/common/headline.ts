@@ -14,7 +14,7 @@ import { capitalize, formatList, plural } from '../../core/text/format.ts';
 import { describeTimeLeft, kindWords, nameFailure, nameOccasion, nameTargets } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
 import { isLeftUnchecked, listServiceFindings } from './service-findings.ts';
-import { explainVerdict, findDoubt } from './reasons.ts';
+import { describeDeclaredTraffic, explainVerdict, findDoubt } from './reasons.ts';
 import { sortServices } from './result-table.ts';
 import { countUnattributedLost, isTested, judgeDrill, judgeService, type ServiceVerdict } from './service-verdict.ts';
 
@@ -49,7 +49,17 @@ function describeWaiting(drill: ServiceDrill): DrillHeadline {
   const present = drill.services.filter(({ presence }) => presence !== 'absent');
   if (present.length === 0) return { tone: 'muted', title: 'Waiting for your services.', detail: limit };
   if (drill.services.every(({ hadTraffic }) => !hadTraffic))
-    return { tone: 'muted', title: 'Waiting for traffic.', detail: `${trafficAdvice} ${limit}` };
+    return {
+      tone: 'muted',
+      title: 'Waiting for traffic.',
+      detail: `${describeDeclaredTraffic(drill) ?? trafficAdvice} ${limit}`,
+    };
+  if (drill.pausedWriters?.length)
+    return {
+      tone: 'muted',
+      title: `Waiting for ${formatList(drill.pausedWriters)} to write again.`,
+      detail: 'The drill continues without a writer that has paused for a minute.',
+    };
   const detail = 'The first failure begins ten seconds after the last service has begun its work.';
   return { tone: 'muted', title: `Watching ${listNames(present)}.`, detail };
 }
@@ -147,6 +157,18 @@ function listSuspects(drill: ServiceDrill): DrilledService[] {
   });
 }
 
+/** Whether a repetition ran to its end, tested a service, and left neither a failure nor a doubt. */
+export const isCleanRepetition = (drill: ServiceDrill): boolean =>
+  drill.repetition !== undefined &&
+  drill.phase === 'over' &&
+  drill.problem === null &&
+  judgeDrill(drill) !== 'failed' &&
+  listSuspects(drill).length === 0 &&
+  drill.repetition.failures
+    .flatMap(({ names }) => names)
+    .every((name) => drill.services.some((each) => each.name === name && isTested(each))) &&
+  drill.services.some(isTested);
+
 function describeFailed(drill: ServiceDrill): DrillHeadline {
   const [failed, undecided] = [selectByVerdict(drill, 'failed'), listSuspects(drill)];
   const worst = failed.flatMap((service) =>
@@ -240,7 +262,11 @@ function describeResult(drill: ServiceDrill): DrillHeadline {
     drill.services.length === 0
       ? 'No service used the cluster.'
       : explain(drill, 'notTested', 'had no traffic or had ended');
-  return { tone: 'muted', title: 'No service was tested.', detail: joinSentences([reasons, isIdle && trafficAdvice]) };
+  return {
+    tone: 'muted',
+    title: 'No service was tested.',
+    detail: joinSentences([reasons, isIdle && (describeDeclaredTraffic(drill) ?? trafficAdvice)]),
+  };
 }
 
 const describeGrowth = ({ grownFrom }: ServiceDrill): string | false =>

@@ -91,6 +91,12 @@ const mayWriteElsewhere = ({ services }: ServiceDrill, { knownOnlyBy, writtenTop
   writtenTopics.length === 0 &&
   services.some((each) => each.knownOnlyBy !== undefined && each.writtenTopics.length > 0);
 
+/** Returns the advice about missing traffic if the project declares services that make it, and otherwise null. */
+export function describeDeclaredTraffic({ criteria: { traffic } }: ServiceDrill): string | null {
+  if (traffic === undefined) return null;
+  return `The traffic comes from ${formatList(traffic)}, whose output may show why it paused or did not arrive.`;
+}
+
 function describeMissing(drill: ServiceDrill, service: DrilledService, cause: MissingEvidence): [string, string] {
   switch (cause) {
     case 'unidentified':
@@ -126,7 +132,10 @@ function describeMissing(drill: ServiceDrill, service: DrilledService, cause: Mi
         unmet.every(isRestartKind)
           ? `was not seen to work both before and after ${kinds}`
           : `did not meet ${kinds} at all its leaders and coordinators`,
-        'Give it a few records per second for the whole drill.',
+        describeDeclaredTraffic(drill) ??
+          (service.readTopics.length === 0
+            ? 'Let it write a few records per second for the whole drill. If it already should, look for a pause in its log.'
+            : 'Give it a few records per second for the whole drill. If its writer already should, look for a pause in that writer’s log.'),
       ];
     }
     case 'notChecked':

@@ -3,7 +3,8 @@
 // truncation or an aborted transaction cannot outdate it.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import type { ComparisonObstacle, InputComparison } from '../../contract/unanswered-inputs.ts';
+import type { ComparisonObstacle, InputComparison, UnansweredInputs } from '../../contract/unanswered-inputs.ts';
+import { decodeUtf8 } from '../../core/encoding/bytes.ts';
 import { isStreamsTopic } from '../../core/partitions/internal-topics.ts';
 import { RecordIds, toPlainId } from '../../drills/program-under-test/record-ids.ts';
 import { pause, waitAtMost } from '../../runtime/pause.ts';
@@ -236,7 +237,9 @@ export class InputComparer {
     const timeErrorMs = check?.resolutionMs ?? 0;
     const circumstances = { periods, effects, isTransactional, readMs, timeErrorMs, inputTopics: readTopics };
     const judgement = chooseComparison(matcher, matches, circumstances);
-    return judgement === null ? 'irregular' : { ...judgement, outputTopics };
+    if (judgement === null) return 'irregular';
+    const failures = check === null ? judgement.failures.map(withReadableKeys) : judgement.failures;
+    return { ...judgement, failures, outputTopics };
   }
 
   /** Gives the matcher the inputs with their ids, and the results of those ids. Returns false if no input has a result. */
@@ -278,3 +281,13 @@ export class InputComparer {
 }
 
 const toText = (bytes: Buffer | null): string | null => bytes?.toString('latin1') ?? null;
+
+/** Keys are compared with one character per byte. They are shown as UTF-8 text, or in hexadecimal if they are binary. */
+function withReadableKeys(inputs: UnansweredInputs): UnansweredInputs {
+  const places = inputs.places.map((place) => {
+    const bytes = Buffer.from(place.key ?? '', 'latin1');
+    const text = decodeUtf8(bytes);
+    return { ...place, key: text === null || /\p{Cc}/u.test(text) ? `0x${bytes.toString('hex')}` : text };
+  });
+  return { ...inputs, places };
+}

@@ -92,7 +92,7 @@ export function judgeInputs(evidence: InputEvidence): InputJudgement | null {
     const count = Math.max(0, own.length - (most ?? least));
     const awaited = Math.max(0, (overtakenByPeriod.get(period)?.length ?? 0) - (most ?? least)) - count;
     const listed = count === 0 ? [] : own.slice(0, inputPlacesMax);
-    const places = listed.map(({ input: { topic, partition, offset } }) => ({ topic, partition, offset }));
+    const places = listed.map(({ input: { topic, partition, offset, key } }) => ({ topic, partition, offset, key }));
     const distances = own.flatMap((each) => (mayBeSkipped(each) ? [] : each.distanceMs)).sort((a, b) => a - b);
     const burst = { startMs: findStartDistance(own), distances: distances.slice(most ?? Infinity) };
     const isAtExit = overtakenByPeriod.get(period)?.some(({ input }) => atExits.has(input)) === true;

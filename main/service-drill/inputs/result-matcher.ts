@@ -7,7 +7,7 @@ import type { CountedLogs } from './count-results.ts';
 import type { MatchedInput } from './input-timing.ts';
 import type { InputEvidence } from './judge-inputs.ts';
 
-export type ComparedInput = InputPlace & {
+export type ComparedInput = Omit<InputPlace, 'key'> & {
   readonly key: string | null;
   readonly writtenMs: number;
   /** Set if a result with its key existed before it was written, so that the key does not identify it. */
@@ -26,6 +26,7 @@ export type Matches = Pick<InputEvidence, 'partitions' | 'unmatchedResults' | 'h
 type KeyUse = {
   /** The keys are numbered from 1, and 0 represents every input and result without a usable key. */
   readonly number: number;
+  readonly key: string;
   readonly topic: string;
   isRepeated: boolean;
   resultMs: number | null;
@@ -89,7 +90,9 @@ export class ResultMatcher {
     const compared = [...byTopic].flatMap(([topic, own]) => {
       const committed = own.filter(({ status }) => status === 'committed');
       const unique = committed.flatMap(({ use, partition, offset, writtenMs }): MatchedInput[] =>
-        use === null || use.isRepeated ? [] : [{ topic, partition, offset, writtenMs, resultMs: use.resultMs }],
+        use === null || use.isRepeated
+          ? []
+          : [{ topic, partition, offset, key: use.key, writtenMs, resultMs: use.resultMs }],
       );
       const isComparable =
         unique.length >= uniqueShareMin * committed.length && unique.some(({ resultMs }) => resultMs !== null);
@@ -129,7 +132,14 @@ export class ResultMatcher {
 
   #useKey(key: string, topic: string, isTaken: boolean): KeyUse {
     const known = this.#keys.get(key);
-    const use = known ?? { number: this.#keys.size + 1, topic, isRepeated: false, resultMs: null, resultTopics: [] };
+    const use = known ?? {
+      number: this.#keys.size + 1,
+      key,
+      topic,
+      isRepeated: false,
+      resultMs: null,
+      resultTopics: [],
+    };
     use.isRepeated = known !== undefined || isTaken;
     this.#sharesKeysAcrossTopics ||= use.topic !== topic;
     this.#keys.set(key, use);

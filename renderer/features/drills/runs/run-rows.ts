@@ -7,7 +7,7 @@ import type { ProbeSummary } from '../../../../main/contract/probe-views.ts';
 import type { ServiceDrill } from '../../../../main/contract/service-drill.ts';
 import type { SavedWhatIf } from '../../../../main/drills/common/what-if/saved-what-if.ts';
 import { summarizeFailureRun } from '../../../../main/results/words/run-outline.ts';
-import { describeDrill } from '../../../../main/service-drill/common/headline.ts';
+import { describeDrill, isCleanRepetition } from '../../../../main/service-drill/common/headline.ts';
 import { judgeDrill } from '../../../../main/service-drill/common/service-verdict.ts';
 import { chooseProbeTone } from '../../../state/probe-feed.svelte.ts';
 import { findShownRunState, runStateLabels } from '../drill-words.ts';
@@ -64,13 +64,13 @@ export function toServiceDrillRow(drill: ServiceDrill, { id, name }: Cluster): R
   const verdict = drill.phase === 'over' ? judgeDrill(drill) : null;
   return {
     runId: drill.drillId,
-    title: 'Drill of your services',
+    title: drill.repetition === undefined ? 'Drill of your services' : 'Drill of your services, repeated in part',
     startedWallMs: drill.startedWallMs,
     summary: title,
     tone,
     bar: [],
     workspace: id,
-    status: verdict === null ? 'Running' : verdictLabels[verdict],
+    status: verdict === null ? 'Running' : isCleanRepetition(drill) ? 'None failed' : verdictLabels[verdict],
     hasFailed: verdict === 'failed',
     where: name,
   };

@@ -3,6 +3,7 @@
   import { inputPlacesMax } from '../../../../main/contract/unanswered-inputs.ts';
   import { capitalize, formatCount, plural } from '../../../../main/core/text/format.ts';
   import { getPage } from '../../../state/context.ts';
+  import { unknownValueText } from '../../../text/format.ts';
   import CloseButton from '../../../ui/CloseButton.svelte';
   import DataTable, { type Column } from '../../../ui/DataTable.svelte';
   import PanelHead from '../../../ui/PanelHead.svelte';
@@ -21,6 +22,7 @@
     { id: 'topic', label: 'Topic', width: 220, cell: topicLink, text: ({ topic }) => topic },
     { id: 'partition', label: 'Partition', width: 90, align: 'end', text: ({ partition }) => String(partition) },
     { id: 'offset', label: 'Offset', width: 110, align: 'end', text: ({ offset }) => formatCount(offset) },
+    { id: 'key', label: 'Key', width: 220, text: ({ key }) => key ?? unknownValueText },
     { id: 'failure', label: 'Failure', width: 260, grow: true, text: ({ failure }) => capitalize(failure) },
   ];
 </script>

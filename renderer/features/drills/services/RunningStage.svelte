@@ -5,6 +5,7 @@
   import { createDefaultTopicChooser, isSteady, LiveStageBuilder } from '../../stage/model/live-stage.ts';
   import type { StageTarget } from '../../stage/model/stage-state.ts';
   import Stage from '../../stage/Stage.svelte';
+  import { markRestarted } from './restarted-cards.ts';
 
   const { drill }: { drill: ServiceDrill } = $props();
   const { cluster } = getPage();
@@ -30,7 +31,7 @@
 
 <section class="panel-surface" aria-label="Brokers and partitions">
   <Stage
-    {stage}
+    stage={{ ...stage, cards: markRestarted(stage.cards, drill) }}
     hidesCaption
     isStill={cluster.freshness !== 'live' || cluster.rest.isResting}
     onchoose={(target) => (chosen = target)}

@@ -11,7 +11,7 @@
   import StartDialog from './StartDialog.svelte';
 
   const { shown }: { shown: ShownDrill } = $props();
-  const { cluster, notices, router } = getPage();
+  const { cluster, notices, router, services } = getPage();
   const { request, reload, compared, isRunning, isClusterStopped: isStopped } = $derived(shown);
 
   const isConfirming = $derived(
@@ -82,7 +82,8 @@
     </Button>
   {/if}
 {/if}
-{#if isConfirming}
+<!-- The question about the services' commands takes the place of the confirmation until it is answered. -->
+{#if isConfirming && services.question === null}
   <StartDialog {repeats} onstarted={showStarted} onclose={() => router.setQuery({ start: null })} />
 {/if}
 {#if compared}<CiDialog drill={compared.drill} bind:open={isCiOpen} />{/if}

@@ -4,6 +4,7 @@
   import { describePlan } from '../../../../main/service-drill/common/headline.ts';
   import { getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
   import DialogForm from '../../../ui/DialogForm.svelte';
   import FormWarning from '../../../ui/FormWarning.svelte';
@@ -17,7 +18,7 @@
   };
   const { repeats, onstarted, onclose }: Props = $props();
   const scope = $derived(repeats === undefined ? {} : { repeats });
-  const { cluster } = getPage();
+  const { cluster, services } = getPage();
   const request = pollWhileVisible(() => cluster.bridge.request('serviceDrill.plan', scope));
   const plan = $derived(request.value);
 
@@ -31,6 +32,18 @@
       throw error;
     }
     onstarted();
+  }
+
+  const unaccepted = $derived(plan?.obstacles.length === 0 ? (plan.stopped?.unaccepted ?? []) : []);
+  const hasNothingToDrill = $derived(
+    unaccepted.length > 0 &&
+      plan?.drill.services.every(({ name, isStopped }) => isStopped === true && unaccepted.includes(name)) === true,
+  );
+
+  /** Asks for the user's consent. It also covers the traffic, which only the drill starts. */
+  async function startServices(): Promise<void> {
+    await services.act('start');
+    await request.reload();
   }
 
   let isGrowing = $state(false);
@@ -49,9 +62,9 @@
 
 <Dialog bind:open={() => true, onclose} title={repeats ? 'Repeat what failed?' : 'Drill your services?'} width={540}>
   <DialogForm
-    onsubmit={offersGrowth ? grow : start}
+    onsubmit={offersGrowth ? grow : hasNothingToDrill ? startServices : start}
     {onclose}
-    submit={offersGrowth ? 'Grow to three brokers' : 'Start the drill'}
+    submit={offersGrowth ? 'Grow to three brokers' : hasNothingToDrill ? 'Start all services…' : 'Start the drill'}
     submitting={isGrowing ? 'Growing…' : 'Starting…'}
     close={isGrowing ? 'Close' : 'Cancel'}
     disabled={plan === null || (plan.obstacles.length > 0 && !offersGrowth)}
@@ -69,9 +82,17 @@
       {#if isGrowing}<p class="note" role="status">The cluster continues to grow if you close this dialog.</p>{/if}
     {:else if plan.obstacles.length > 0}
       {#each plan.obstacles as obstacle, index (index)}<FormWarning>{obstacle}</FormWarning>{/each}
+    {:else if hasNothingToDrill}
+      <p>
+        Your services are not running, and you have not accepted their commands yet. Start them first, and then confirm
+        the drill here.
+      </p>
     {:else}
       {const { summary, risk } = $derived(describePlan(plan))}
       <p>{summary}</p>
+      {#if unaccepted.length > 0}
+        <p><Button onclick={startServices}>Start all services…</Button></p>
+      {/if}
       {#if risk}<FormWarning>{risk}</FormWarning>{/if}
       {#if !plan.drill.kinds.every(isRestartKind)}
         <p class="note">The brokers of this cluster really fail. Each is repaired before the next, or when you stop.</p>
