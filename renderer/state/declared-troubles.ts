@@ -44,6 +44,14 @@ export function isResetSinceExit({ name, lastExit }: DeclaredService, { facts, e
 export const awaitsStart = (service: DeclaredService, model: ClusterModel): boolean =>
   (service.state === 'crash-loop' || service.state === 'failed') && isResetSinceExit(service, model);
 
+/** Traffic is stopped by design. A service also runs if the user has started it elsewhere, as in a debugger. */
+export function areAllStopped(declared: readonly DeclaredService[], { facts }: ClusterModel): boolean {
+  const own = declared.filter(({ isTraffic }) => !isTraffic);
+  const runsElsewhere = (name: string): boolean =>
+    facts.services?.some((each) => each.name === name && each.exitedMs === null) === true;
+  return own.length > 0 && own.every(({ name, state }) => state === 'stopped' && !runsElsewhere(name));
+}
+
 /** Returns the service's group with the most lag. */
 export function findMainGroup(name: string, { facts, groups }: ClusterModel): GroupView | undefined {
   const groupIds = facts.declaredServices?.find((each) => each.name === name)?.groupIds ?? [];

@@ -267,3 +267,14 @@ test('Probe… shows the sample and starts the planned probe, and the service sh
   await waitFor(() => expect(location.hash).toBe('#/drills/probe'));
   expect(engine.inputsOf('probe.start')).toEqual([request]);
 });
+
+test.each([
+  [{}, true],
+  [{ isTraffic: true }, false],
+  [running, false],
+])('the headline says when all services of the project are stopped (%#)', async (changes, isStated) => {
+  renderDeclared(changes);
+  await screen.findByRole('region', { name: 'Map of services' });
+  await findCard(/^payments (Stopped|Runs during|Has not connected)/);
+  expect(screen.getByRole('region', { name: 'Headline' }).textContent.includes('services are stopped')).toBe(isStated);
+});

@@ -1,9 +1,12 @@
 <!-- Confirms the repetition of a failure, and names every producer and topic that it puts at risk. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isServiceActive } from '../../../main/contract/declared-services.ts';
   import { topicRisks, type ConfirmedPlan, type FailurePlan } from '../../../main/contract/producer-losses.ts';
   import { nameWriter } from '../../../main/contract/service-views.ts';
+  import { getPage } from '../../state/context.ts';
   import { pollWhileVisible } from '../../state/polled.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import FormWarning from '../../ui/FormWarning.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
@@ -20,6 +23,16 @@
   /** While the failure starts, a new plan would be refused because of that failure. */
   let startedPlan = $state.raw<FailurePlan | null>(null);
   const plan = $derived(startedPlan ?? (planned.refusal === null ? planned.value : null));
+
+  const { router, services } = getPage();
+  const stoppedTraffic = $derived(services.list.filter((each) => each.isTraffic && !isServiceActive(each)));
+
+  /** Traffic starts before the confirmation, because its producers are among those that the failure puts at risk. */
+  async function startTraffic(name: string): Promise<void> {
+    await services.act('start', name);
+    // The Services screen asks for consent.
+    if (services.question !== null) router.go('services', [], { service: name });
+  }
 
   const producerTitles = {
     loss: 'Producers that may lose records',
@@ -85,6 +98,12 @@
     {#if plan.producers.some(({ risk }) => risk === 'loss')}
       <FormWarning>Acknowledged records may be lost in this repetition.</FormWarning>
     {/if}
+    {#each stoppedTraffic as { name } (name)}
+      <p>
+        {name} is not running, so the failure will not meet its traffic.
+        <Button size="small" onclick={() => startTraffic(name)}>Start {name}</Button>
+      </p>
+    {/each}
     {#if plan.losesQuorum}
       <FormWarning>Without this broker, the controllers have no quorum, which affects every topic.</FormWarning>
     {/if}

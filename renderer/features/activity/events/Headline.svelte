@@ -16,6 +16,7 @@
   import { awaitsStart } from '../../../state/declared-troubles.ts';
   import { followOddRecord } from '../../../state/odd-record.svelte.ts';
   import { describeOddRecord, queryForOddRecord } from '../../../state/odd-record.ts';
+  import { startOnServicesScreen } from '../../../state/start-service.ts';
   import Button from '../../../ui/Button.svelte';
   import IconButton from '../../../ui/IconButton.svelte';
   import Sentence from '../../../ui/Sentence.svelte';
@@ -91,11 +92,6 @@
     odd.record === null &&
       services.list.some((each) => each.name === trouble?.name && awaitsStart(each, model.current)),
   );
-  /** The Services screen shows the output, and asks for consent if the command has changed. */
-  function startService(trouble: ServiceTrouble): void {
-    openService(trouble);
-    void services.act('start', trouble.name);
-  }
 
   // The links of earlier versions name a failure by the time at which it began.
   onMount(() => {
@@ -153,7 +149,7 @@
     {/if}
   {:else if trouble && !step}
     {#if isStartDue}
-      <Button look="primary" onclick={() => startService(trouble)}>
+      <Button look="primary" onclick={() => startOnServicesScreen({ router, services }, trouble.name)}>
         Start {shortenName(trouble.name, [], buttonNameLengthMax)}
       </Button>
     {:else if !isDeclared(trouble.name) || router.query('service') !== trouble.name}

@@ -17,7 +17,7 @@ import { describeClusterReason } from '../../../../main/contract/cluster-reason-
 import { findStateAt, selectHistory } from '../../../../main/results/history/client-history.ts';
 import { listLiveHistories } from '../../../../main/results/history/live-history.ts';
 import type { DeclaredService } from '../../../../main/contract/declared-services.ts';
-import { listTroubles } from '../../../state/declared-troubles.ts';
+import { areAllStopped, listTroubles } from '../../../state/declared-troubles.ts';
 import { describeOtherTroubles, type ServiceTrouble } from '../../../../main/results/history/service-trouble.ts';
 
 export type ClusterStatusSummary = {
@@ -127,6 +127,8 @@ export function buildClusterStatusSummary(
   const sentence = `${all} up, and every replica${scope} is in sync.`;
   const troubles = listTroubles(model, declared).filter(({ key }) => !dismissedKeys.includes(key));
   const [trouble] = troubles;
+  if (trouble === undefined && areAllStopped(declared, model))
+    return { sentence: 'Your project’s services are stopped.', note: sentence, tone: 'good' };
   if (trouble === undefined) return { sentence, tone: 'good' };
   return {
     sentence: trouble.sentence,
