@@ -28,7 +28,7 @@ import type { WatchedService } from './watched-service.ts';
 const pollMs = 400;
 const startWait = { quietMs: 10_000, declaredMs: 60_000, maxMs: 5 * 60_000 };
 /** A writer counts as paused between these two lengths of its silence. After that, it may simply have finished. */
-const writerPauseMs = { min: 5000, max: 60_000 };
+const writerPauseMs = { min: 3000, max: 60_000 };
 /** The services work undisturbed for this long between two failures, which shows what they normally do with an input. */
 const calmMs = 5000;
 /** This outlasts the time for which a result follows a service. */
@@ -197,9 +197,8 @@ export class ServiceDrillRun {
 
   /** A failure that begins while a source has paused meets no traffic, and would leave every service undecided. */
   #listPausedWriters(): string[] {
-    const { traffic = [] } = this.#drill.criteria;
-    return this.#watcher.services.flatMap(({ name, writes, groups, endedMs }) => {
-      const isSource = groups.size === 0 && (writes.isSteady || traffic.includes(name));
+    return this.#watcher.services.flatMap(({ name, writes, groups, endedMs, process }) => {
+      const isSource = groups.size === 0 && (writes.isSteady || process?.isDeclared === true);
       const silentMs = this.#nowMs - writes.lastMs;
       return isSource && endedMs === null && silentMs > writerPauseMs.min && silentMs < writerPauseMs.max ? name : [];
     });

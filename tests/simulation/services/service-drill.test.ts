@@ -373,11 +373,11 @@ test('the fix for an unknown library is a sentence, and is not shown as code', a
 
 test('the first failure waits for a steady writer that has paused', async () => {
   const app = await launch();
-  const { runtime } = await app.write('source');
+  const { runtime } = await app.write('source', { intervalMs: 100 });
   await app.start();
-  await app.cluster.world.runFor(6000);
+  await app.cluster.world.runFor(6500);
   app.cluster.world.pause(runtime.pid);
-  await app.cluster.world.runFor(30_000);
+  await app.cluster.world.runFor(15_000);
   expect(describeDrill(await app.runUntil(() => true)).title).toBe('Waiting for source to write again.');
   app.cluster.world.resume(runtime.pid);
   await app.runUntil(isInFirstFailure);
