@@ -11,6 +11,6 @@ test('only the card of the killed service is marked, and only during that failur
       (each) => each.state.text,
     );
   };
-  expect(readTexts('running')).toEqual(['Killed by the drill', 'Reading']);
+  expect(readTexts('running')).toEqual(['Target of a crash', 'Reading']);
   expect(readTexts('finished')).toEqual(['Reading', 'Reading']);
 });

@@ -3,7 +3,8 @@
 import { isRestart, type ServiceDrill } from '../../../../main/contract/service-drill.ts';
 import type { StageCard } from '../../stage/model/stage-state.ts';
 
-const texts = { deploy: 'Restarted by the drill', kill: 'Killed by the drill' } as const;
+/** These hold for the whole failure, including the wait for the right moment to kill. */
+const texts = { deploy: 'Target of a deploy', kill: 'Target of a crash' } as const;
 
 export function markRestarted(cards: readonly StageCard[], { failures, phase }: ServiceDrill): readonly StageCard[] {
   const failure = failures.at(-1);
