@@ -98,7 +98,7 @@ export class ReplicationFixPlanner {
       ...(steps.length === 0 ? [] : [`The fix ${steps.join(', and then ')}.`]),
       ...(lowered.length === 0
         ? []
-        : ['Before you reassign, lower the minimum, or acks=all writes fail until a new replica has caught up.']),
+        : ['In another order, acks=all writes would fail until a new replica has caught up.']),
       ...(moves.length === 0 ? [] : ['New replicas need disk space, and the commands copy them without a throttle.']),
       ...(this.#brokers.size < 3 ? ['Add a third broker to have two in-sync replicas and a spare.'] : []),
       ...(isMoving ? ['A reassignment is in progress. Check again when it has finished.'] : []),

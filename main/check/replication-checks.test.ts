@@ -230,7 +230,7 @@ describe('fixes', () => {
       expect(
         actions.map((each) => (each.kind === 'set-topic-settings' ? each.settings['min.insync.replicas'] : each.kind)),
       ).toEqual(steps);
-      expect(text.includes('Before you reassign')).toBe(configured > replicas.length);
+      expect(text.includes('In another order')).toBe(configured > replicas.length);
     },
   );
 
