@@ -7,7 +7,8 @@ export function sizeLabelAndTooltip(
   { external }: Pick<ClusterWideState, 'external'>,
   tip: string,
 ): { label: string; tip: string } {
+  const onDisk = `${tip}. As in Kafka, deleted records count until their whole segment is removed.`;
   return external === null
-    ? { label: 'Size', tip }
-    : { label: 'Local size', tip: `${tip}. Data in tiered storage is not included.` };
+    ? { label: 'Size', tip: onDisk }
+    : { label: 'Local size', tip: `${onDisk} Data in tiered storage is not included.` };
 }
