@@ -41,7 +41,7 @@
   const notableAgeMs = 9000;
   const pollAgeMs = $derived(external?.lookedWallMs ? cluster.engineNowMs - external.lookedWallMs : 0);
   const showsPollAge = $derived(freshness === 'live' && pollAgeMs > notableAgeMs);
-  /** A rate is the growth between the last two polls, so it says nothing about the time since then. */
+  /** A rate is the growth between the last two polls, so it does not cover the time since then. */
   const isRateOld = $derived(
     pollAgeMs > notableAgeMs || external?.isOld === true || (freshness !== 'live' && freshness !== 'paused'),
   );
