@@ -49,7 +49,7 @@ test.each([
 async function runWithGroup(failure: Failure, reader: Pick<ReaderPlan, 'endsAfterMs'>) {
   const { problems, clients, results } = await runScenario(1, {
     brokers: 3,
-    topics: [{ name: 'orders', replicaAssignment: [[1, 3]], configs: { 'min.insync.replicas': '1' } }],
+    topics: [{ name: 'orders', replicaAssignment: [[1, 3]], configs: { 'min.insync.replicas': '2' } }],
     hasRetention: false,
     writers: [{ ...writer, acks: 1, isIdempotent: false, intervalMs: 50 }],
     readers: [{ ...reader, groupId: 'ledger', protocol: 'consumer' }],
@@ -63,7 +63,7 @@ const cut = { kind: 'cut', brokerId: 3, peer: 'brokers', direction: 'both' } as 
 const cutOffFollower = (forMs: number): Failure => ({ kind: 'faults', faults: [cut], afterMs: 0, forMs });
 
 test('a group that leaves while a follower holds back its records has a row', async () => {
-  expect((await runWithGroup(cutOffFollower(4000), { endsAfterMs: 1400 })).row).toMatchObject({ role: 'group' });
+  expect((await runWithGroup(cutOffFollower(6000), { endsAfterMs: 3000 })).row).toMatchObject({ role: 'group' });
 });
 
 test('a group has a row if the follower that holds back its records returns before it has left the ISR', async () => {
