@@ -13,8 +13,8 @@
   import CutText from './CutText.svelte';
   import { deferRendering } from './defer-rendering.ts';
   import { getExtraRowHeight } from './extra-row-height.ts';
-  import { followDrag } from './follow-drag.ts';
   import type { MenuItem } from './Menu.svelte';
+  import { resizeColumn } from './resize-column.ts';
   import RowMenu from './RowMenu.svelte';
   import { sortRows } from './sort-rows.ts';
   import { layOutColumns, type Column, type TableSortOrder } from './table-columns.ts';
@@ -87,7 +87,6 @@
   const extraRowHeight = getExtraRowHeight();
   const rowHeight = $derived(leastHeight + extraRowHeight());
   const headHeight = 28;
-  const columnWidthMin = 40;
   const uid = $props.id();
 
   let scroller = $state<HTMLElement>();
@@ -288,21 +287,7 @@
   }
 
   function startColumnResize(event: PointerEvent, column: Column<Row>): void {
-    event.preventDefault();
-    event.stopPropagation();
-    const handle = event.currentTarget as HTMLElement;
-    const head = handle.parentElement;
-    const from = head?.getBoundingClientRect().width ?? column.width;
-    // Fix the widths of all columns before the dragged one, so that the dragged edge stays under the pointer.
-    const heads = [...(head?.parentElement?.children ?? [])];
-    const before = visibleColumns.slice(0, visibleColumns.indexOf(column));
-    resizedWidths = new Map([
-      ...before.map(({ id }, index) => [id, heads[index]?.getBoundingClientRect().width ?? 0] as const),
-      ...resizedWidths,
-    ]);
-    followDrag(event, handle, (distance) => {
-      resizedWidths = new Map(resizedWidths).set(column.id, Math.max(columnWidthMin, from + distance));
-    });
+    resizeColumn(event, column, visibleColumns, resizedWidths, (widths) => (resizedWidths = widths));
   }
 </script>
 
