@@ -2,19 +2,15 @@
 // scalars get the normal masking, which is retried if the schema rejects the result. As a last resort, a value is
 // generated from the schema's range, pattern or format.
 
-import { dereference, validate, type Schema } from '@cfworker/json-schema';
+import { validate, type Schema, type SchemaObject, type Validator } from '@cfworker/json-schema';
 import { generateMatchingText } from '../generator/pattern-text.ts';
 import { isJson } from '../json/exact-json.ts';
-import { printJson } from '../json/json-tree.ts';
 import { formatDecimal, parseDecimal } from '../schemas/decimals.ts';
-import { detectSchemaDraft } from '../schemas/json/json-checker.ts';
-import { parseJsonSchemaDocument } from '../schemas/json/json-document.ts';
+import { loadJsonSchema } from '../schemas/json/json-checker.ts';
 import type { MaskingRuleCursor } from './field-cursor.ts';
 import { maskJson, maskJsonScalar, type JsonConstraints } from './json-masker.ts';
 import { UnmaskableRecordError } from './unmaskable.ts';
 import type { ScalarMasker } from './value-masks.ts';
-
-type AnySchema = Schema | boolean;
 
 const attemptsMax = 40;
 /**
@@ -25,16 +21,19 @@ const openRangeSteps = 1000;
 
 export class JsonSchemaMasker {
   readonly #masks: ScalarMasker;
-  readonly #root: AnySchema;
-  readonly #lookup: Record<string, AnySchema>;
+  readonly #root: Schema;
+  readonly #validator: Validator;
+  /** The schemas that `#maskName` creates. They are not part of the document, so its validator rejects them. */
+  readonly #namePatterns = new WeakSet<SchemaObject>();
   /** Caches whether a schema accepts a symbol, because checking every symbol against a `oneOf` takes quadratic time. */
-  readonly #acceptedSymbols = new Map<AnySchema, Map<string, boolean>>();
+  readonly #acceptedSymbols = new Map<Schema, Map<string, boolean>>();
 
   /** Throws InvalidSchema if `schemaText` cannot be parsed as a JSON Schema. */
   constructor(masks: ScalarMasker, schemaText: string) {
     this.#masks = masks;
-    this.#root = JSON.parse(printJson(parseJsonSchemaDocument(schemaText))) as AnySchema;
-    this.#lookup = dereference(this.#root);
+    const { root, validator } = loadJsonSchema(schemaText, { shortCircuit: true });
+    this.#root = root;
+    this.#validator = validator;
   }
 
   mask(text: string, cursor: MaskingRuleCursor): string {
@@ -49,19 +48,24 @@ export class JsonSchemaMasker {
     return masked;
   }
 
-  #accepts(schema: AnySchema, value: unknown): boolean {
-    return validate(value, schema, detectSchemaDraft(this.#root), this.#lookup).valid;
+  #accepts(schema: Schema, value: unknown): boolean {
+    const isNamePattern = typeof schema === 'object' && this.#namePatterns.has(schema);
+    return (isNamePattern ? validate(value, schema) : this.#validator.validateAt(value, schema)).valid;
   }
 
-  #acceptsSymbol(schema: AnySchema, symbol: string): boolean {
+  #resolveReference(schema: SchemaObject): Schema | undefined {
+    return typeof schema.$ref === 'string' ? this.#validator.resolve(schema.$ref, schema) : undefined;
+  }
+
+  #acceptsSymbol(schema: Schema, symbol: string): boolean {
     const known = this.#acceptedSymbols.get(schema) ?? new Map<string, boolean>();
     const isAccepted = known.get(symbol) ?? this.#accepts(schema, JSON.parse(symbol));
     this.#acceptedSymbols.set(schema, known.set(symbol, isAccepted));
     return isAccepted;
   }
 
-  #constraints(declared: readonly AnySchema[], value: unknown): JsonConstraints {
-    const schemas = new Set<Schema>();
+  #constraints(declared: readonly Schema[], value: unknown): JsonConstraints {
+    const schemas = new Set<SchemaObject>();
     for (const schema of declared) this.#collect(schema, value, schemas);
     return {
       child: (name) => {
@@ -79,11 +83,15 @@ export class JsonSchemaMasker {
   }
 
   /** Masks a member name so that it still matches `propertyNames` and the same `patternProperties`. */
-  #maskName(schemas: readonly Schema[], name: string): string {
-    const required = new Set<Schema>();
+  #maskName(schemas: readonly SchemaObject[], name: string): string {
+    const required = new Set<SchemaObject>();
     for (const schema of schemas) {
       this.#collect(schema.propertyNames, name, required);
-      for (const pattern of matchingPatterns(schema, name)) required.add({ pattern });
+      for (const pattern of matchingPatterns(schema, name)) {
+        const namePattern = { pattern };
+        this.#namePatterns.add(namePattern);
+        required.add(namePattern);
+      }
     }
     const quoted = JSON.stringify(name);
     const masked = this.#findValidMask([...required], [...required], quoted) ?? maskJsonScalar(this.#masks, quoted);
@@ -94,21 +102,21 @@ export class JsonSchemaMasker {
    * Adds the schema to `schemas`, along with its `$ref` target, its `allOf` parts and the branches that apply to
    * `value`. For `anyOf` and `oneOf`, only the first branch that the unmasked value matches is added.
    */
-  #collect(schema: AnySchema | undefined, value: unknown, schemas: Set<Schema>): void {
+  #collect(schema: Schema | undefined, value: unknown, schemas: Set<SchemaObject>): void {
     if (typeof schema !== 'object' || schemas.has(schema)) return;
     schemas.add(schema);
     const chosen = [schema.anyOf, schema.oneOf].map((all) => all?.find((each) => this.#accepts(each, value ?? null)));
     const branch = schema.if === undefined ? true : this.#accepts(schema.if, value ?? null) ? schema.then : schema.else;
-    const referenced = this.#lookup[schema.__absolute_ref__ ?? ''];
+    const referenced = this.#resolveReference(schema);
     for (const part of [referenced, ...(schema.allOf ?? []), ...chosen, branch]) this.#collect(part, value, schemas);
   }
 
   /** Like `#collect`, but adds every branch, whether or not the value matches it. */
-  #collectAllBranches(schema: AnySchema | undefined, schemas: Set<Schema>): void {
+  #collectAllBranches(schema: Schema | undefined, schemas: Set<SchemaObject>): void {
     if (typeof schema !== 'object' || schemas.has(schema)) return;
     schemas.add(schema);
     const { allOf = [], anyOf = [], oneOf = [] } = schema;
-    const referenced = this.#lookup[schema.__absolute_ref__ ?? ''];
+    const referenced = this.#resolveReference(schema);
     for (const part of [referenced, ...allOf, ...anyOf, ...oneOf, schema.then, schema.else])
       this.#collectAllBranches(part, schemas);
   }
@@ -118,8 +126,8 @@ export class JsonSchemaMasker {
    * field's schemas, not only from the branches that match the value (`matched`). In a `oneOf` of constants, the
    * matching branch would allow only the original value.
    */
-  #maskListedValue(declared: readonly AnySchema[], matched: ReadonlySet<Schema>, scalar: string): string {
-    const branches = new Set<Schema>();
+  #maskListedValue(declared: readonly Schema[], matched: ReadonlySet<SchemaObject>, scalar: string): string {
+    const branches = new Set<SchemaObject>();
     for (const schema of declared) this.#collectAllBranches(schema, branches);
     const listed = new Set([...branches].flatMap(listedValues).map((value) => JSON.stringify(value)));
     const symbols = [...listed].filter(
@@ -140,8 +148,8 @@ export class JsonSchemaMasker {
    * schemas in `sources`.
    */
   #findValidMask(
-    required: readonly AnySchema[],
-    sources: readonly Schema[],
+    required: readonly Schema[],
+    sources: readonly SchemaObject[],
     scalar: string,
     limit?: number,
   ): string | null {
@@ -156,25 +164,25 @@ export class JsonSchemaMasker {
   }
 }
 
-function listedValues(schema: Schema): readonly unknown[] {
+function listedValues(schema: SchemaObject): readonly unknown[] {
   return 'const' in schema ? [schema.const] : (schema.enum ?? []);
 }
 
-function matchingPatterns({ patternProperties = {} }: Schema, name: string): readonly string[] {
+function matchingPatterns({ patternProperties = {} }: SchemaObject, name: string): readonly string[] {
   return Object.keys(patternProperties).filter((pattern) => new RegExp(pattern, 'u').test(name));
 }
 
-function roleOfName(schemas: readonly Schema[], name: string): ReturnType<JsonConstraints['roleOf']> {
-  const declares = ({ properties = {}, required = [] }: Schema): boolean =>
+function roleOfName(schemas: readonly SchemaObject[], name: string): ReturnType<JsonConstraints['roleOf']> {
+  const declares = ({ properties = {}, required = [] }: SchemaObject): boolean =>
     Object.hasOwn(properties, name) || required.includes(name);
   if (schemas.some(declares)) return 'field';
-  const isMap = (schema: Schema): boolean =>
+  const isMap = (schema: SchemaObject): boolean =>
     matchingPatterns(schema, name).length > 0 ||
     (typeof schema.additionalProperties === 'object' && Object.keys(schema.additionalProperties).length > 0);
   return schemas.some(isMap) ? 'map-key' : 'undeclared';
 }
 
-function childSchemas(schema: Schema, name: string | number): readonly AnySchema[] {
+function childSchemas(schema: SchemaObject, name: string | number): readonly Schema[] {
   if (typeof name === 'number') {
     const { items, prefixItems, additionalItems } = schema;
     const [first, rest] = Array.isArray(items) ? [items, additionalItems] : [prefixItems, items];
@@ -189,7 +197,7 @@ function childSchemas(schema: Schema, name: string | number): readonly AnySchema
 /** Yields other masked values to try, as JSON text, when the schemas reject the default masked value `usual`. */
 function* candidatesFor(
   masks: ScalarMasker,
-  schemas: readonly Schema[],
+  schemas: readonly SchemaObject[],
   usual: string,
   limit?: number,
 ): Generator<string> {
@@ -228,7 +236,7 @@ const formatPatterns: Readonly<Record<string, string>> = {
  * Picks a number between the schemas' minimum and maximum. `share` is a random number in [0, 1). If the range is wider
  * than 100, the result is normally a whole number. `isFine` turns that rounding off.
  */
-function numberInRange(schemas: readonly Schema[], share: number, isFine: boolean): string {
+function numberInRange(schemas: readonly SchemaObject[], share: number, isFine: boolean): string {
   const numbers = (...keywords: readonly string[]): number[] =>
     schemas.flatMap((schema) => keywords.map((keyword): unknown => schema[keyword])).filter(isNumber);
   let [min, max] = [

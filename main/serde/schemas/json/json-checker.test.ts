@@ -43,3 +43,30 @@ test('throws InvalidSchema for an unresolved reference or a malformed schema', (
   expect(() => createJsonSchemaValidator('{"$ref":"other.json"}')(1 as never)).toThrow(InvalidSchema);
   expect(() => createJsonSchemaValidator('[]')).toThrow(InvalidSchema);
 });
+
+const check = (document: object, json: string): string =>
+  createJsonSchemaValidator(JSON.stringify(document))(parseJson(json));
+
+test.each([
+  [{ const: 1 }, '2', 'only 1 is allowed'],
+  [{ $id: 'urn:order', $ref: '#/$defs/a%20b', $defs: { 'a b': { enum: [1, 'x'] } } }, '2', 'one of 1,"x" is needed'],
+  [{ items: { $id: 'item.json', properties: { 'a/b': { const: null } } } }, '[{"a/b":2}]', 'only null is allowed'],
+])('names the allowed values of the schema %j', (document, json, message) => {
+  expect(() => check(document, json)).toThrow(message);
+});
+
+test.each([
+  ['draft 6', { $schema: 'http://json-schema.org/draft-06/schema#', type: 'string' }],
+  ['draft 7 with https', { $schema: 'https://json-schema.org/draft-07/schema', type: 'string' }],
+  ['no particular draft', { $schema: 'http://json-schema.org/schema#', type: 'string' }],
+  ['another draft in a part', { allOf: [{ $schema: 'http://json-schema.org/draft-04/schema#', type: 'string' }] }],
+  ['an identifier of draft 4', { allOf: [{ $ref: '#text' }], definitions: { text: { id: '#text', type: 'string' } } }],
+])('applies a schema that declares %s', (_, document) => {
+  expect(check(document, '"a"')).toBe('"a"');
+  expect(() => check(document, '1')).toThrow('"string" is needed, not "number"');
+});
+
+test('treats $schema as an ordinary member in a constant and among the properties', () => {
+  expect(() => check({ const: { $schema: 'a' } }, '{}')).toThrow('only {"$schema":"a"} is allowed');
+  expect(() => check({ properties: { $schema: { type: 'string' } } }, '{"$schema":1}')).toThrow('"string" is needed');
+});

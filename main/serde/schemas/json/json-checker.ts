@@ -1,11 +1,12 @@
 // Validates a value against a JSON Schema (drafts 4 to 2020-12) and reports what is wrong and where. The module does no
 // I/O.
 
-import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfworker/json-schema';
+import { Validator, type OutputUnit, type Schema } from '@cfworker/json-schema';
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema, withSchemaStackOverflowGuard } from '../invalid-schema.ts';
 import { SchemaValueError, type ValuePath } from '../value-problem.ts';
+import { unifyDialect } from './json-dialect.ts';
 import { parseJsonSchemaDocument } from './json-document.ts';
 
 /**
@@ -14,22 +15,29 @@ import { parseJsonSchemaDocument } from './json-document.ts';
  * when the function is called.
  */
 export function createJsonSchemaValidator(text: string): (value: Json) => string {
-  const schema = JSON.parse(printJson(parseJsonSchemaDocument(text))) as Schema | boolean;
-  const validator = asInvalidSchema(() => new Validator(schema, detectSchemaDraft(schema), false));
+  const { validator } = loadJsonSchema(text, { shortCircuit: false });
   return (value) => {
     const json = asInvalidSchema(() => printJson(value));
     const { valid, errors } = asInvalidSchema(() => validator.validate(JSON.parse(json)));
     if (valid) return json;
     const mostSpecific = mostSpecificError(errors);
-    throw new SchemaValueError(pathOf(mostSpecific?.instanceLocation ?? '#'), describeError(mostSpecific));
+    throw new SchemaValueError(pathOf(mostSpecific?.instanceLocation ?? '#'), describeError(mostSpecific, validator));
   };
 }
 
-export function detectSchemaDraft(schema: Schema | boolean): SchemaDraft {
-  const name = typeof schema === 'object' ? String(schema.$schema ?? '') : '';
-  if (name.includes('draft-04')) return '4';
-  if (name.includes('2019-09')) return '2019-09';
-  return name.includes('2020-12') ? '2020-12' : '7';
+/** A base for a schema without an identifier. Only with a base does an error name the rule's absolute location. */
+const retrievalURI = 'https://schema.invalid/schema';
+
+/** Parses a JSON Schema and indexes its references. Throws InvalidSchema if either fails. */
+export function loadJsonSchema(
+  text: string,
+  { shortCircuit }: { readonly shortCircuit: boolean },
+): { root: Schema; validator: Validator } {
+  const root = JSON.parse(printJson(parseJsonSchemaDocument(text))) as Schema;
+  const validator = asInvalidSchema(
+    () => new Validator(root, { defaultDraft: unifyDialect(root), retrievalURI, shortCircuit }),
+  );
+  return { root, validator };
 }
 
 /**
@@ -74,15 +82,24 @@ function pathOf(location: string): ValuePath {
 const messageRewrites: readonly (readonly [libraryMessage: RegExp, ours: string])[] = [
   [/^Instance type "(.*?)" is invalid. Expected "(.*)"\.$/, '"$2" is needed, not "$1"'],
   [/^Instance does not have required property (".*")\.$/, '$1 is missing'],
-  [/^Instance does not match any of \[(.*)\]\.$/, 'one of $1 is needed'],
   [/^Instance does not match any subschemas\.$/, 'it fits none of the alternatives'],
   [/^Instance does not match exactly one subschema \(0 matches\)\.$/, 'it fits none of the alternatives'],
   [/^Instance does not match exactly one subschema \((\d+) .*$/, 'it fits $1 alternatives, and only one is allowed'],
-  [/^Instance does not match (.*)\.$/, 'only $1 is allowed'],
   [/^False boolean schema\.$/, 'the schema does not allow this'],
 ];
 
-function describeError(error: OutputUnit | undefined): string {
+/** Names the values that a failed `enum` or `const` allows, which the library's message omits. */
+function describeAllowedValues({ keyword, absoluteKeywordLocation }: OutputUnit, validator: Validator): string | null {
+  if ((keyword !== 'enum' && keyword !== 'const') || absoluteKeywordLocation === undefined) return null;
+  const schema = validator.resolve(absoluteKeywordLocation.slice(0, -`/${keyword}`.length));
+  if (typeof schema !== 'object') return null;
+  if (keyword === 'const') return `only ${JSON.stringify(schema.const)} is allowed`;
+  return `one of ${JSON.stringify(schema.enum).slice(1, -1)} is needed`;
+}
+
+function describeError(error: OutputUnit | undefined, validator: Validator): string {
+  const allowedValues = error && describeAllowedValues(error, validator);
+  if (allowedValues) return allowedValues;
   const libraryMessage = error?.error ?? 'the value does not fit the schema';
   const [pattern, replacement] = messageRewrites.find(([each]) => each.test(libraryMessage)) ?? [/\.$/, ''];
   return libraryMessage.replace(pattern, replacement);
