@@ -12,7 +12,7 @@ const entry = 'main/host/embed';
  * `require`.
  */
 export function writeDeclarations(/** @type {string} */ root) {
-  const compiler = join(root, 'node_modules/@typescript/native/bin/tsc');
+  const compiler = join(root, 'node_modules/typescript/bin/tsc');
   const tsc = (/** @type {string[]} */ ...args) =>
     execFileSync(process.execPath, [compiler, '--ignoreConfig', '--target', 'es2025', ...args], {
       cwd: root,

@@ -5,13 +5,10 @@ import { resolveDependencyScript, runCheckCommand } from './stage-runner.mjs';
 export const commonCheckStages = {
   build: () => runCheckCommand('build', ['build/building/build.mjs']),
   format: (options) => runCheckCommand('formatting (oxfmt)', [resolveDependencyScript('oxfmt'), '--check'], options),
-  // Check types with TypeScript 7, which is ten times faster. TypeScript 6 is installed only for tools that use its
-  // API.
-  types: () => runCheckCommand('types (tsc)', ['node_modules/@typescript/native/bin/tsc', '-p', '.']),
+  types: () => runCheckCommand('types (tsc)', ['node_modules/typescript/bin/tsc', '-p', '.']),
   'renderer-types': () =>
     runCheckCommand('renderer types (svelte-check)', [
       resolveDependencyScript('svelte-check'),
-      '--tsgo',
       '--tsconfig',
       'renderer/tsconfig.svelte.json',
       '--fail-on-warnings',

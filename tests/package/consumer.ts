@@ -121,13 +121,13 @@ export function extractDrillSummary(output: string): string {
 
 /**
  * Compiles the project's TypeScript files, including the package's declarations. Resolves with the compiler's output,
- * and rejects if there are type errors.
+ * and rejects if there are type errors. `compilerOwner` is the project whose installed compiler runs.
  */
 export function typeCheckProject(
   project: string,
-  compiler: 'typescript' | '@typescript/native',
   resolution: (typeof moduleResolutions)[number],
+  compilerOwner = checkoutRoot,
 ): Promise<string> {
-  const tsc = join(checkoutRoot, 'node_modules', compiler, 'bin/tsc');
+  const tsc = join(compilerOwner, 'node_modules/typescript/bin/tsc');
   return runCommand(project, process.execPath, [tsc, '-p', `tsconfig.${resolution}.json`]);
 }

@@ -70,5 +70,5 @@ test('a CommonJS module starts a cluster', async () => {
 });
 
 test.each(moduleResolutions)('the types compile with moduleResolution %s', async (resolution) => {
-  expect(await typeCheckProject(project, '@typescript/native', resolution)).toBe('');
+  expect(await typeCheckProject(project, resolution)).toBe('');
 });

@@ -2,7 +2,7 @@
 // and run failure drills. Writing records requires --allow-changes, and testing a user's program under faults requires
 // --allow-programs.
 
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
+import { StdioServerTransport } from '@modelcontextprotocol/server/stdio';
 import { isDeepStrictEqual } from 'node:util';
 import { highwaterVersion } from '../../../main/core/version.ts';
 import { listenForShutdownSignals } from '../end-signal.ts';

@@ -4,7 +4,7 @@
 // A tool that takes arguments rejects unknown ones, because ignoring a misspelled argument would give a misleading
 // result.
 
-import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
+import { McpServer } from '@modelcontextprotocol/server';
 import { setTimeout as pause } from 'node:timers/promises';
 // The named import `z` would keep all of zod in the bundle, with its messages in every language.
 import * as z from 'zod';

@@ -1,7 +1,7 @@
 // The MCP tool `probe_program`, which tests a user's program under injected faults. It reports progress, and stops the
 // test when the request is cancelled.
 
-import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
+import type { McpServer } from '@modelcontextprotocol/server';
 import * as z from 'zod';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
@@ -64,7 +64,8 @@ export function addProbeTool(server: McpServer, log: (line: string) => void): vo
       inputSchema,
       annotations: { readOnlyHint: false, destructiveHint: true },
     },
-    async ({ in: from, out: to, expect: promise, only, seconds, ...settings }, { signal, _meta, sendNotification }) => {
+    async ({ in: from, out: to, expect: promise, only, seconds, ...settings }, { mcpReq: request }) => {
+      const { signal } = request;
       const plan = createProgramPlan('program', { ...settings, from, to });
       const names: Readonly<Record<string, string>> = { from: 'in', to: 'out' };
       const [problem] = findPlanProblems(plan, (setting) => `"${names[setting] ?? setting}"`);
@@ -73,16 +74,16 @@ export function addProbeTool(server: McpServer, log: (line: string) => void): vo
       for (const command of [plan.command, plan.reset, plan.send, plan.check, plan.verify]) {
         if (command !== null) log(`highwater mcp: probe_program ${command.join(' ')}`);
       }
-      const progressToken = _meta?.progressToken;
+      const progressToken = request._meta?.progressToken;
       let [progress, message] = [0, 'starting the cluster'];
       // MCP requires `progress` to increase with every notification, so send a notification counter there. The real
       // progress is in the message text.
       const notify = (): void => {
         if (progressToken === undefined || signal.aborted) return;
         const params = { progressToken, progress: ++progress, message };
-        sendNotification({ method: 'notifications/progress', params }).catch((error: unknown) =>
-          log(`highwater mcp: progress was not sent: ${String(error)}`),
-        );
+        request
+          .notify({ method: 'notifications/progress', params })
+          .catch((error: unknown) => log(`highwater mcp: progress was not sent: ${String(error)}`));
       };
       notify();
       const timer = setInterval(notify, progressIntervalMs);

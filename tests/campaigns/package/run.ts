@@ -121,8 +121,10 @@ async function checkInstall(name: string, source: string, nodesToUse: readonly s
   await check(`npm install from ${name}`, () => installPackage(project, source));
   for (const node of nodesToUse) await useInstalledPackage(project, node);
   await check('highwater drill services on the example', () => drillExample(project));
+  // The suite checks the declarations with TypeScript 7, but many users still have version 6.
+  await check('npm install typescript@6', () => installPackage(project, 'typescript@6'));
   for (const resolution of moduleResolutions)
-    await check(`types under ${resolution}`, () => typeCheckProject(project, 'typescript', resolution));
+    await check(`types under ${resolution}`, () => typeCheckProject(project, resolution, project));
 }
 
 async function checkSingleExecutable(clone: string): Promise<string> {

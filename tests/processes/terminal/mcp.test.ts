@@ -1,7 +1,7 @@
 // Tests `highwater mcp` against a running cluster through the official MCP client, as an AI assistant would use it.
 
-import { Client } from '@modelcontextprotocol/sdk/client/index.js';
-import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
@@ -24,7 +24,7 @@ afterEach(async () => {
 });
 
 async function call(name: string, args: Record<string, unknown> = {}): Promise<unknown> {
-  const { content, isError } = await client.callTool({ name, arguments: args }, undefined, { timeout: 100_000 });
+  const { content, isError } = await client.callTool({ name, arguments: args }, { timeout: 100_000 });
   const [first] = content as readonly { readonly text: string }[];
   if (isError === true) throw new Error(first?.text);
   return JSON.parse(first?.text ?? 'null');
