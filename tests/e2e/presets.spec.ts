@@ -120,7 +120,7 @@ test('an unsafe producer leads from its loss to its fix and its proof, which sur
     await writeUntil(page.getByText('The producer returned with acks=all at'));
     await expect(row).toContainText(['Can duplicate records']);
     await click('Repeat that failure…');
-    await writeUntil(page.getByText(/leads partition 0 of invoices. It will be cut off/));
+    await writeUntil(page.getByText(/leads partition 0 of invoices. It will be\s+cut off/));
     await click('Repeat the failure');
     await writeUntil(proof.getByText('Your delivery timeout must outlast the pause'));
     await expect(provenLosses).toHaveText(['2', '0']);
