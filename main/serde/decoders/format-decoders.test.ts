@@ -66,6 +66,10 @@ test('reports the source format, such as Avro, of bytes that are displayed as JS
   expect(decodeWithSavedSchema('avro', '"string"', 'ff').format).toBeUndefined();
 });
 
+test('decodes MessagePack that is nested more deeply than its library allows by default', () => {
+  expect(decode(`${'91'.repeat(150)}00`, 'msgpack').problem).toBeNull();
+});
+
 test('rejects excessive nesting, and array lengths that exceed the input', () => {
   expect(decode('dcffff'.repeat(100_000), 'msgpack').problem).toContain('not exactly one value');
   expect(decode(`${'91'.repeat(100_000)}00`, 'msgpack').problem).toContain('nested too deeply');

@@ -8,6 +8,8 @@ import { decodeMessagePackOrCbor } from './library-values.ts';
 
 const options: DecoderOptions = {
   useBigInt64: true,
+  // The conversion limits the depth for both formats, and allows more than the library's default.
+  maxDepth: Number.MAX_SAFE_INTEGER,
   extensionCodec: { tryToEncode: () => null, decode: readExtension },
 };
 
