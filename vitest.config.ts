@@ -30,6 +30,9 @@ const quickSimulation = 'tests/simulation/simulation.test.ts';
 
 const componentTests = 'renderer/**/*.svelte.test.ts';
 
+/** These projects do not inherit `maxWorkers`. Vitest runs them beside the others only if they form their own group. */
+const onVite = { sequence: { groupOrder: 3 } };
+
 const withProcesses = {
   ...onNode,
   exclude,
@@ -62,6 +65,7 @@ export default defineConfig({
       {
         extends: './renderer/vite.config.ts',
         test: {
+          ...onVite,
           name: 'renderer',
           include: ['renderer/**/*.test.ts'],
           exclude: [...exclude, componentTests],
@@ -76,6 +80,7 @@ export default defineConfig({
         // Select Svelte's code for browsers. Its code for servers cannot mount a component.
         resolve: { conditions: ['browser'] },
         test: {
+          ...onVite,
           name: 'components',
           include: [componentTests],
           environment: 'happy-dom',
