@@ -9,7 +9,7 @@ test('adding a quota for a client that has one shows the limits that it replaces
   await user.type(await screen.findByLabelText(/^Client id/), 'shop');
   await user.type(screen.getByLabelText(/^Produce/), '5000');
   expect(screen.getByRole('note').textContent).toMatch(
-    /Produce: 5\S* KB\/s replaces 1\S* KB\/s.*Requests: 20 % stays/s,
+    /Produce:\s+5\S* KB\/s replaces 1\S* KB\/s.*Requests:\s+20 % stays/s,
   );
   expect(screen.getByRole('button', { name: 'Replace' })).toBeDefined();
 });
