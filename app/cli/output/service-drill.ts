@@ -4,6 +4,7 @@ import type { ComparedDrill } from '../../../main/contract/service-drill.ts';
 import { formatBrokerEngine } from '../../../main/core/settings/broker-engine.ts';
 import { formatDuration } from '../../../main/core/text/format.ts';
 import type { DrillCell } from '../../../main/service-drill/common/cells.ts';
+import type { FixLines } from '../../../main/probe/common/fix-code.ts';
 import { listDrillChanges, nameServices } from '../../../main/service-drill/common/changes.ts';
 import { describeProfile } from '../../../main/service-drill/common/failure-words.ts';
 import { describeDrill } from '../../../main/service-drill/common/headline.ts';
@@ -35,13 +36,20 @@ export function formatServiceDrill(compared: ComparedDrill): string {
     ['', ...columns.map((each) => each.title)],
     [['', ...columns.map((each) => each.detail)], ...lines],
   );
+  const shownCode = new Set<string>();
+  const formatCodeOnce = ({ title, lines }: FixLines): string[] => {
+    const text = lines.join('\n');
+    if (shownCode.has(text)) return [`    In ${title}, use the code above that begins with: ${lines[0]}`];
+    shownCode.add(text);
+    return [`    In ${title}:`, ...lines.map((line) => `      ${line}`)];
+  };
   const changes = listDrillChanges(drill).flatMap((change) => {
     const advice = formatAdvice(change);
     return [
       `  ${nameServices(change)}: ${change.observation}`,
       ...change.settings.map((line) => `    + ${line}`),
       ...(advice === null ? [] : [`    ${advice}`]),
-      ...change.code.flatMap(({ title, lines }) => [`    In ${title}:`, ...lines.map((line) => `      ${line}`)]),
+      ...change.code.flatMap(formatCodeOnce),
     ];
   });
   const facts = `The drill took ${formatDuration(drill.elapsedMs)} on ${formatBrokerEngine(drill.engine)}. ${describeProfile(drill)}`;

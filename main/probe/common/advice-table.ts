@@ -149,7 +149,10 @@ const adviceTable = {
     change: 'Give each instance a group.instance.id that survives a restart, so that its successor takes over at once.',
     price: fencingEffect,
   },
-  'ignores-sigterm': { change: 'Let it exit on SIGTERM, or give it a longer stopTimeout if it needs the time.' },
+  'ignores-sigterm': {
+    change:
+      'Let it exit on SIGTERM, or give it a longer stopTimeout if it needs the time. If it has a handler, end the process there, because an open connection can keep it running.',
+  },
   'goes-on-after-errors': {
     change: writeErrorAdvice,
     price: 'A write that is tried again can be stored twice, and one that always fails can hold up later records.',

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { listSoftware } from '../../probe/common/program-library.ts';
 import { listDrillChanges, nameServices } from './changes.ts';
 import { buildDrill, type ServiceSketch } from './drills.test-kit.ts';
+import { describePlan } from './headline.ts';
 import { renderReport } from './reports.ts';
 
 /** Returns a drill of services that stay in their groups in a deploy, each with the given libraries. */
@@ -53,4 +54,30 @@ test('KafkaJS is known by its default client id, and Kafka Streams does not coun
   expect(listSoftware([{ clientId: 'billing', software: null }])).toEqual([]);
   expect(listSoftware([{ clientId: 'billing', software }])).toEqual([software.name]);
   expect(listSoftware([{ clientId: 'billing-StreamThread-1-consumer', software }])).not.toContain(software.name);
+});
+
+test('the code for a producer with acks=1 comes with its rule, its price and the reason for a loop', () => {
+  const fixLines = ['for (const message of messages)'];
+  const producer = {
+    key: 'a',
+    topic: 'orders',
+    acks: 1,
+    isIdempotent: false,
+    outcome: 'loses',
+    reason: '',
+    fixLines,
+  } as const;
+  const [change] = listDrillChanges(buildDrill([{ name: 'a', software: ['kafkajs'], producers: [producer] }]));
+  expect(change?.settings).toEqual(fixLines);
+  expect(change?.advice).toMatch(
+    /^Wait for all in-sync replicas\. Writes then take longer.* Send one message at a time/,
+  );
+});
+
+test.each([
+  ['laptop', 'three to eight'],
+  ['kafka', 'about ten'],
+] as const)('a plan without traffic states the usual duration for the profile %s', (profile, minutes) => {
+  const drill = buildDrill([{ name: 'a', hadTraffic: false }], { profile, upcoming: [] });
+  expect(describePlan({ drill, obstacles: [] }).summary).toContain(`That usually takes ${minutes} minutes.`);
 });

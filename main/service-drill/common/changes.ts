@@ -47,12 +47,22 @@ type Entry = Pick<DrillChange, 'tone' | 'settings' | 'advice' | 'code' | 'unchec
 type Content = Partial<Entry>;
 
 const repeatAdvice = 'Kafka delivers at least once, so handling a record twice must be harmless.';
+const acksAdvice = 'Wait for all in-sync replicas. Writes then take longer, and pause during a failover.';
+const kafkaJsSendAdvice =
+  'Send one message at a time, because a KafkaJS send() to several partitions can succeed for records that no broker stored.';
 
 /** Returns the fix of a producer that Producers judges to have this outcome, or null if the service has none. */
-function findFix({ producers }: DrilledService, outcome: 'loses' | 'duplicates', lossCount = 0): Content | null {
+function findFix(
+  { producers, software }: DrilledService,
+  outcome: 'loses' | 'duplicates',
+  lossCount = 0,
+): Content | null {
   const producer = producers.find((each) => each.outcome === outcome);
   if (producer === undefined) return null;
-  const { key: producerKey, reason: explanation, fixLines: settings, fixAdvice: advice = null } = producer;
+  const { key: producerKey, reason: explanation, fixLines: settings, fixAdvice, acks } = producer;
+  const raisesAcks = outcome === 'loses' && acks !== -1 && settings.length > 0;
+  const sending = software?.includes('kafkajs') ? ` ${kafkaJsSendAdvice}` : '';
+  const advice = fixAdvice ?? (raisesAcks ? acksAdvice + sending : null);
   return { explanation, settings, advice, action: { kind: 'fix', producerKey, lossCount } };
 }
 

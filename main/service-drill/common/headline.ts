@@ -297,6 +297,10 @@ function describeRestarts({ drill, stopped }: ServiceDrillPlan, named: readonly 
   return `${areNamed ? 'All of them will also' : `${formatList(names)} will`} be ${actions}, as in ${occasions}, and the drill starts ${pronoun} again each time.`;
 }
 
+/** No failure can be planned before a service has traffic, so the duration cannot be estimated from the plan. */
+const describeUsualDuration = ({ profile }: ServiceDrill): string =>
+  `That usually takes ${profile === 'kafka' ? 'about ten' : 'three to eight'} minutes.`;
+
 /** Returns the sentences that the user confirms before a drill. `risk` names the producers that can lose records. */
 export function describePlan(plan: ServiceDrillPlan): { readonly summary: string; readonly risk: string | null } {
   const { drill, stopped: { accepted = [], unaccepted = [] } = {} } = plan;
@@ -313,8 +317,9 @@ export function describePlan(plan: ServiceDrillPlan): { readonly summary: string
       `The drill takes ${services.length === 0 ? 'your services' : names} through ${formatList(ofBrokers)}.`,
     describeRestarts(plan, ofBrokers.length > 0 ? services : []),
     drill.repetition !== undefined && 'If you have changed a service, restart it first.',
-    drill.upcoming.length > 0 &&
-      `That takes ${describeTimeLeft(drill)}${mayGrow ? ', or more once all services have traffic' : ''}.`,
+    drill.upcoming.length > 0
+      ? `That takes ${describeTimeLeft(drill)}${mayGrow ? ', or more once all services have traffic' : ''}.`
+      : drill.repetition === undefined && describeUsualDuration(drill),
     accepted.length > 0 &&
       `It starts ${formatList(accepted)}, and stops ${chooseVerb(accepted, 'it', 'them')} afterwards.`,
     unaccepted.length > 0 &&
