@@ -21,6 +21,8 @@ export async function readOrders(groupId, handle) {
   process.once('SIGTERM', async () => {
     await consumer.disconnect();
     await producer.disconnect();
+    // After a broker's failure, something in KafkaJS can keep the process running.
+    process.exit(0);
   });
   await consumer.subscribe({ topic: 'orders', fromBeginning: true });
   let handled = 0;
