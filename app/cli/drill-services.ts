@@ -2,7 +2,6 @@
 // It drills a running cluster, or starts a temporary one with a project file's services or a command.
 // Only the result goes to standard output.
 
-import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import type { SupervisorConnection } from '../../main/cluster/supervisor/control-client.ts';
 import type { InputOf } from '../../main/contract/contract.ts';
 import { canLoseRecords, type ComparedDrill, type ServiceDrillPlan } from '../../main/contract/service-drill.ts';
@@ -18,6 +17,7 @@ import { commands, serviceDrillOptions } from './command-table.ts';
 import { confirmChange, createStdioConsole, printResult, type CommandConsole } from './console.ts';
 import { durationOption } from './duration-option.ts';
 import { listenForShutdownSignals } from './end-signal.ts';
+import { printError } from './output/print-error.ts';
 import { formatServiceDrill } from './output/service-drill.ts';
 import { escapeToOneLine } from './output/terminal.ts';
 import { writeFile } from './output/write-file.ts';
@@ -55,8 +55,8 @@ export async function drillServices(args: string[], io = createStdioConsole()): 
     return await drillRunningCluster(parsed, criteria, io);
   } catch (error) {
     // The usual code of an error, 1, would mean that a service has failed.
-    if (!(error instanceof ClusterError)) throw error;
-    io.note(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);
+    if (error instanceof UsageError) throw error;
+    printError(error);
     return exitCodes.undecided;
   }
 }

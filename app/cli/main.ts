@@ -3,11 +3,12 @@
 
 import { highwaterVersion } from '../../main/core/version.ts';
 import { silenceLibraryWarnings } from '../library-warnings.ts';
+import { printError } from './output/print-error.ts';
 import { escapeConsoleOutput, isClosedPipe } from './output/terminal.ts';
 import { commands, isCommandName, type CommandName } from './command-table.ts';
 import { completionCommandName, generateCompletionScript, formatHelp, formatUsageError } from './help.ts';
 import { splitOffCommand } from './parse-options.ts';
-import { didYouMean, isClusterError, UsageError } from './usage.ts';
+import { didYouMean, UsageError } from './usage.ts';
 
 type CommandLoader = () => Promise<{ run(args: string[]): Promise<number> }>;
 
@@ -92,12 +93,8 @@ function reportError(error: unknown): void {
   if (error instanceof UsageError) {
     console.error(formatUsageError(error, process.argv[2]));
     process.exitCode = 2;
-  } else if (isClusterError(error)) {
-    console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);
-    process.exitCode = 1;
   } else {
-    // A disk error's message already names the file, so omit the stack trace.
-    console.error(error instanceof Error && error.name === 'DiskError' ? `highwater: ${error.message}` : error);
+    printError(error);
     process.exitCode = 1;
   }
 }

@@ -43,6 +43,12 @@ function drillFile(head: string, scripts: Readonly<Record<string, string>>) {
   return startCommand(['drill', 'services', '--json', '--file', file], { KAFKAJS_NO_PARTITIONER_WARNING: '1' });
 }
 
+test('an invalid project file does not exit with the code of a failed service', async () => {
+  const { code, stderr } = await drillFile('topix: {}', { shop: 'process.exit(0)' }).ended;
+  expect(code).toBe(3);
+  expect(stderr).toContain('is not a valid project file');
+});
+
 test('a cluster with two brokers gets three', async () => {
   const printBrokers = 'console.log(process.env.KAFKA_BOOTSTRAP_SERVERS.split(",").length, "brokers"); process.exit(7)';
   const { stdout, stderr } = await drill(['--brokers', '2'], printBrokers).ended;
