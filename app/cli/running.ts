@@ -21,17 +21,23 @@ import { findRunningDesktopCluster } from './target/desktop-clusters.ts';
 export async function connectToRunningCluster(dataDir: string): Promise<SupervisorConnection> {
   const runtime = nodeRuntime();
   const running = new ClusterDirectory(dataDir, runtime.disk).readLiveSupervisor(nodeProcesses());
-  if (running === null) {
-    const desktop = findRunningDesktopCluster();
-    throw new ClusterError(
-      'NOT_RUNNING',
-      `no cluster is running in ${dataDir}`,
-      desktop === undefined
-        ? 'start one with "highwater up", or choose one of "highwater cluster list" with --cluster NAME'
-        : `start one with "highwater up", or choose the one that the desktop app runs with --data ${quotePath(desktop)}`,
-    );
-  }
+  if (running === null)
+    throw new ClusterError('NOT_RUNNING', `no cluster is running in ${dataDir}`, await suggestCluster());
   return connectToControlServer(runtime, { ...running, dataDir });
+}
+
+/** Names a cluster that is running, because the user probably meant that one. */
+async function suggestCluster(): Promise<string> {
+  const desktop = findRunningDesktopCluster();
+  if (desktop !== undefined)
+    return `start one with "highwater up", or choose the one that the desktop app runs with --data ${quotePath(desktop)}`;
+  const { listSavedClusters } = await import('./target/saved-clusters.ts');
+  const running = listSavedClusters().clusters.filter(
+    ({ settings, runBy }) => settings.kind === 'local' && runBy !== null,
+  );
+  if (running.length === 0)
+    return 'start one with "highwater up", or choose one of "highwater cluster list" with --cluster NAME';
+  return `choose one that is running with ${running.map(({ name }) => `--cluster ${quotePath(name)}`).join(' or ')}, or start one with "highwater up"`;
 }
 
 /** Sends one request on a new connection. */
