@@ -37,7 +37,9 @@ export function listUsedTopics(services: readonly WatchedService[]): ReadonlySet
 }
 
 function toDrilledProducer({ key, topic, acks, isIdempotent, verdict, fix }: ObservedProducer): DrilledProducer {
-  const lines = (fix?.codes[0].lines ?? []).flatMap(({ change, text }) => (change === 'add' ? text.trim() : []));
+  const added = (fix?.codes[0].lines ?? []).flatMap(({ change, text }) => (change === 'add' ? text : []));
+  const indentation = Math.min(...added.map((text) => text.length - text.trimStart().length));
+  const lines = added.map((text) => text.slice(indentation));
   const isInWords = fix?.codes[0].title === dialects.words.title && lines.length > 0;
   const change = isInWords ? { fixLines: [], fixAdvice: lines.join(' ') } : { fixLines: lines };
   return { key, topic, acks, isIdempotent, outcome: verdict.outcome, reason: verdict.reason, ...change };

@@ -48,6 +48,11 @@ test.each([
   expect(matchesMomentFilter({ disturbance, api, when: 'after' }, only)).toBe(expected);
 });
 
+test('the title of a probe with --only does not claim the guarantee for all moments', () => {
+  const title = formatProbeReportTitle(report({ outcome: 'passed', only: 'killed' }));
+  expect(title).toBe('It keeps exactly-once at the selected moments');
+});
+
 test('the summary names each warning and the slowest recovery from a failover', () => {
   const moment = { disturbance: 'broker', api: 'OffsetCommit', when: 'after' };
   const moments = [{ outcome: 'sound', moment, longestPauseMs: 31_000 }] as unknown as ProbeFaultResult[];

@@ -176,7 +176,8 @@ export function describeOutputRecordCount({ copies, expected, refusal }: RecordO
 
 /** Returns the report's heading, which states whether the tested program keeps its delivery guarantee. */
 export function formatProbeReportTitle(report: ProbeReport): string {
-  const { outcome, promise, judgedBy, warnings } = report;
+  const { outcome, promise, judgedBy, warnings, only } = report;
+  const scope = only === undefined ? '' : ' at the selected moments';
   if (outcome === 'broken')
     return isBrokenByVerify(report)
       ? 'It fails its verify command'
@@ -184,7 +185,7 @@ export function formatProbeReportTitle(report: ProbeReport): string {
         ? 'It stops processing'
         : `It breaks ${promise}`;
   if (outcome === 'passed')
-    return `It ${judgedBy === 'verify' ? 'passes its verify command' : `keeps ${promise}`}${warnings.length > 0 ? `, with ${plural(warnings.length, 'warning')}` : ''}`;
+    return `It ${judgedBy === 'verify' ? 'passes its verify command' : `keeps ${promise}`}${scope}${warnings.length > 0 ? `, with ${plural(warnings.length, 'warning')}` : ''}`;
   return report.failure === null ? 'Undecided' : 'Undecided: the probe could not finish';
 }
 
