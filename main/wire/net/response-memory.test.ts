@@ -38,3 +38,11 @@ test('one huge unread response lowers the fetch size limit but does not close th
   memory.setUnreadBytes(connection, 0);
   expect(memory.recordBudgetBytes).toBe(32 * mebibyte);
 });
+
+test('a hundred stalled consumers, each with at least one batch of 500 KB, fit without an eviction', () => {
+  const memory = new ResponseMemoryLimiter();
+  const lost: string[] = [];
+  for (let index = 0; index < 100; index++)
+    memory.setUnreadBytes(evictableConnection(lost, `consumer ${index}`), Math.max(500_000, memory.recordBudgetBytes));
+  expect(lost).toEqual([]);
+});

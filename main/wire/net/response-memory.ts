@@ -6,8 +6,13 @@
 // closed.
 
 const unreadBytesMax = 128 * 1024 * 1024;
-/** Fraction of the remaining memory that one response may use for records. */
-const recordBudgetFraction = 1 / 4;
+/**
+ * Large fetch responses may fill only this much. The rest is for the single batch that every further fetch still gets,
+ * so that a hundred stalled consumers fit without an eviction, whose memory the allocator may keep.
+ */
+const recordBytesMax = unreadBytesMax / 2;
+/** Fraction of the remaining memory for records that one response may use. */
+const recordBudgetFraction = 1 / 2;
 /**
  * The size limit for the records in a fetch response never drops below this many bytes, so that well-behaved clients
  * make progress even when response memory is full.
@@ -27,7 +32,7 @@ export class ResponseMemoryLimiter {
    * sent.
    */
   get recordBudgetBytes(): number {
-    return Math.max(recordBytesMin, Math.floor((unreadBytesMax - this.#heldBytes) * recordBudgetFraction));
+    return Math.max(recordBytesMin, Math.floor((recordBytesMax - this.#heldBytes) * recordBudgetFraction));
   }
 
   /**
