@@ -1,16 +1,20 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { completeOperation } from './running.ts';
+import { spawnSync } from 'node:child_process';
+import { expect, test } from 'vitest';
 
-test('after Ctrl-C, the result of an operation is reported before the command dies of the signal', async () => {
-  const lines: string[] = [];
-  vi.spyOn(console, 'error').mockImplementation((line: string) => lines.push(line));
-  vi.spyOn(process, 'kill').mockImplementation((_, signal) => (lines.push(String(signal)), true));
-  onTestFinished(() => void vi.restoreAllMocks());
-  let finish = (_: string): void => undefined;
-  void completeOperation('clean', new Promise<string>((resolve) => (finish = resolve)), (result) => lines.push(result));
-  process.listeners('SIGINT').at(-1)?.('SIGINT');
-  finish('the result');
-  await vi.waitFor(() =>
-    expect(lines).toEqual([expect.stringContaining('waits for its result'), 'the result', 'SIGINT']),
-  );
+// The command gets its own process, because the test files of a worker share its `process.kill` and its signals.
+const command = `
+  import { completeOperation } from '${new URL('./running.ts', import.meta.url).href}';
+  const { promise, resolve } = Promise.withResolvers();
+  void completeOperation('clean', promise, console.error);
+  process.emit('SIGINT', 'SIGINT');
+  setImmediate(resolve, 'the result');
+`;
+
+test('after Ctrl-C, the result of an operation is reported before the command dies of the signal', () => {
+  const { stderr, signal, status } = spawnSync(process.execPath, ['--input-type=module', '--eval', command], {
+    encoding: 'utf8',
+  });
+  expect(stderr.trimEnd().split('\n')).toEqual([expect.stringContaining('waits for its result'), 'the result']);
+  // Windows has no signals, and Node.js ends the process with the exit code 1.
+  expect([signal, status]).toEqual(process.platform === 'win32' ? [null, 1] : ['SIGINT', null]);
 });
