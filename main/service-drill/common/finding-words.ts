@@ -110,11 +110,6 @@ export function wordFinding(
       };
     }
     case 'duplicated':
-      if (service.hasCheck && finding.encounters.some(({ hasRepeatedResults }) => hasRepeatedResults))
-        return {
-          label: `${formatCount(duplicated.least)} handled twice`,
-          predicate: `handled ${plural(duplicated.least, 'input')} a second time`,
-        };
       return { label: `${formatNumber(duplicated)} duplicated`, predicate: formatDuplicates(duplicated) };
     case 'fetchedAgain': {
       const repeats = figures.possibleRepeats ?? none;

@@ -60,6 +60,7 @@ test.each<[Omit<ServiceSketch, 'name'>, Partial<DrillCriteria>, ...string[]]>([
   [inCut({ ...longPause, fetchedAgain: exactly(272) }), { isStrict: true }, 'passed', 'degraded', '272 fetched again, paused 42 s'],
   [{ repeatedResults: [0, 0, 0, 0], ...inCut({ fetchedAgain: exactly(272) }) }, {}, 'passed', 'unharmed', 'Unharmed'],
   [{ repeatedResults: [0, 0, 78, 0] }, {}, 'passed', 'degraded', 'At least 78 duplicated'],
+  [{ repeatedResults: [0, 0, 78, 0], hasCheck: true }, {}, 'passed', 'degraded', 'At least 78 duplicated'],
   [{ repeatedResults: [0, 0, 78, 0] }, { isStrict: true }, 'failed', 'lost', 'At least 78 duplicated'],
   [inCut({ exitCount: 1 }), {}, 'passed', 'degraded', 'Exited once'],
   [inCut({ exitCount: 1, absence: 'ended' }), {}, 'failed', 'lost', 'Exited, did not come back'],
