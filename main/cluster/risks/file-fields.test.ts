@@ -190,3 +190,12 @@ test.each(Object.entries(riskyDrillFields))('%s of a drill is listed', (_, given
   const file = { name: 'shared', title: 'Shared', topics: { t: {} }, steps: [{ wait: '1s' }], ...given };
   expect(describeDrillRisks(planDrill(JSON.stringify(file), 'shared.yaml')).join()).toContain('marker');
 });
+
+test('a risk names its program, unless the name is only "program"', () => {
+  const programs = { shop: { command: ['shop'], from: 't' }, program: { command: ['relay'], from: 't' } };
+  const file = { name: 'shared', title: 'Shared', topics: { t: {} }, steps: [{ wait: '1s' }], programs };
+  expect(describeDrillRisks(planDrill(JSON.stringify(file), 'shared.yaml'))).toEqual([
+    expect.stringMatching(/^program shop runs.*: shop$/),
+    expect.stringMatching(/^the program runs.*: relay$/),
+  ]);
+});

@@ -76,11 +76,13 @@ function listProgramRisks(program: Program): Risk[] {
   // A variable such as NODE_OPTIONS or PATH changes what a harmless command runs.
   const variables = Object.entries(env).map(([key, value]) => `${quoteShellWord(key)}=${quoteShellWord(value)}`);
   const folder = directory === null ? '' : ` in ${directory}`;
+  // A drill that the probe has saved gives its program this name.
+  const subject = name === 'program' ? 'the program' : `program ${name}`;
   const commands = commandSettings.flatMap((key): Risk[] => {
     const words = program[key];
     if (words === null) return [];
     const line = [...variables, ...words.map(quoteShellWord)].join(' ');
-    return [{ kind: 'program', setting: ['programs', name, key], text: `program ${name} runs${folder}: ${line}` }];
+    return [{ kind: 'program', setting: ['programs', name, key], text: `${subject} runs${folder}: ${line}` }];
   });
   const files = (['schema', 'file'] as const).flatMap((key): Risk[] => {
     const path = program[key];
