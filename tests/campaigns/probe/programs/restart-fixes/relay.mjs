@@ -15,6 +15,7 @@ if (variant !== 'abrupt') {
     await Promise.all(pending);
     await consumer.disconnect();
     await producer.disconnect();
+    process.exit(0);
   });
 }
 
