@@ -8,6 +8,7 @@ import {
   csvCellToBytes,
   jsonFieldToBytes,
   legacyCsvCellToBytes,
+  parseJsonHeader,
   parseJsonHeaders,
   RecordTextError,
   type RecordHeader,
@@ -344,9 +345,7 @@ function headersOf(text: string | null): readonly RecordHeader[] {
     item.startsWith('"') || (index % 2 === 1 && item === 'null');
   if (items !== null && items.length % 2 === 0 && items.every(isNameOrValue)) {
     return items.flatMap((item, index) =>
-      index % 2 === 0
-        ? [{ key: JSON.parse(item) as string, value: jsonFieldToBytes(items[index + 1] ?? 'null', `header ${item}`) }]
-        : [],
+      index % 2 === 0 ? [parseJsonHeader(JSON.parse(item) as string, items[index + 1] ?? 'null')] : [],
     );
   }
   if (isJson(json) || !/^[^:,]+:/.test(json)) return parseJsonHeaders(json);

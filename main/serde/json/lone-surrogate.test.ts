@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createFramedEncoder } from '../import/schema-encoding.ts';
-import { jsonFieldToBytes } from '../records/record-text.ts';
+import { jsonFieldToBytes, parseJsonHeaders } from '../records/record-text.ts';
 
 const fields = [
   { name: 'note', type: ['null', 'string', 'bytes'], default: null },
@@ -26,3 +26,10 @@ test.each([
 test('a plain key or value with a lone surrogate is refused', () => {
   expect(() => jsonFieldToBytes('"a\\ud800"', 'key')).toThrow(`key: ${reason}`);
 });
+
+test.each(['{"a\\ud800":"b"}', '[{"key":"a\\ud800","value":"b"}]'])(
+  'the name of the header in %s is refused',
+  (json) => {
+    expect(() => parseJsonHeaders(json)).toThrow(`the name of a header: ${reason}`);
+  },
+);

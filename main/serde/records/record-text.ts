@@ -25,6 +25,7 @@
 // CSV files from earlier Highwater versions have no timestampType column. In those files the apostrophe escapes only
 // formulas. Their empty cells are read as null, although the original may have been an empty string.
 
+import { formatHeaderName } from '../../core/text/header-name.ts';
 import { describeLoneSurrogate } from '../json/lone-surrogate.ts';
 import {
   encodeBase64,
@@ -299,14 +300,18 @@ function jsonOfHeaders<Value>(
     : `[${headers.map(({ key, value }) => `{"key":${quoteJsonString(key)},"value":${jsonOfValue(value)}}`).join(',')}]`;
 }
 
+/** Builds a header from its name and the JSON text of its value. Throws RecordTextError if UTF-8 cannot encode either. */
+export function parseJsonHeader(key: string, valueJson: string): RecordHeader {
+  // The surrogates that represent invalid bytes are allowed, and do not appear in this form.
+  const name = formatHeaderName(key);
+  if (!name.isWellFormed()) throw new RecordTextError(`the name of a header: ${describeLoneSurrogate(name)}`);
+  return { key, value: jsonFieldToBytes(valueJson, `header ${name}`) };
+}
+
 export function parseJsonHeaders(text: string): readonly RecordHeader[] {
   if (text === 'null') return [];
   const members = jsonMembers(text);
-  if (members !== null)
-    return members.map((member) => ({
-      key: member.name,
-      value: jsonFieldToBytes(member.text, `header ${member.name}`),
-    }));
+  if (members !== null) return members.map((member) => parseJsonHeader(member.name, member.text));
   const items = jsonItems(text);
   if (items === null) throw new RecordTextError('headers are a JSON object, or a list of {"key": …, "value": …}');
   return items.map((item) => {
@@ -317,7 +322,7 @@ export function parseJsonHeaders(text: string): readonly RecordHeader[] {
     const value = parts.get('value') ?? parts.get('stringValue');
     const other = value === undefined ? [...parts.keys()].find((name) => name !== 'key') : undefined;
     if (other !== undefined) throw new RecordTextError(`the header ${key} has "${other}" instead of "value"`);
-    return { key: parseJsonString(key), value: jsonFieldToBytes(value ?? 'null', `header ${key}`) };
+    return parseJsonHeader(parseJsonString(key), value ?? 'null');
   });
 }
 
