@@ -53,6 +53,9 @@ export function describeTimeNeeded(
   const subject =
     moments.count === 1 ? `The ${moments.kind} moment needs` : `The ${moments.count} ${moments.kind} moments need`;
   const need = `${subject} about ${seconds} s${seconds > 90 ? ` (${Math.round(seconds / 60)} minutes)` : ''}.`;
-  if (elapsedMs + neededMs <= forMs) return need;
-  return `${need} That exceeds the time that is left: use --for ${formatTimeLimit(suggestLimitMs(forMs, elapsedMs, neededMs))}.`;
+  // Decisive moments are never left out.
+  const mayShrink = moments.kind === 'selected' && moments.count > 1;
+  const caveat = mayShrink ? ' Some may be left out, if the program does not send their requests again.' : '';
+  if (elapsedMs + neededMs <= forMs) return need + caveat;
+  return `${need} That exceeds the time that is left: use --for ${formatTimeLimit(suggestLimitMs(forMs, elapsedMs, neededMs))}.${caveat}`;
 }

@@ -32,6 +32,13 @@ test('an inconclusive probe is reported as "Undecided" even if the program never
   expect(formatProbeVerdict(undecided)).toBe('Undecided: time ran out. No violation was found at 2 moments.');
 });
 
+test('the summary of an inconclusive probe accounts for every moment that it tried', () => {
+  const stopped = { outcome: 'undecided', undecided: 'it was stopped with 5 selected moments left' } as const;
+  expect(formatProbeVerdict(report(stopped, 'sound', 'not reached', 'undecided', 'sound'))).toBe(
+    'Undecided: it was stopped with 5 selected moments left. No violation was found at 2 moments. 1 more moment was undecided. 1 more moment was not reached.',
+  );
+});
+
 test('the summary of a passed probe mentions that --only limited which faults were injected', () => {
   expect(formatProbeVerdict(report({ outcome: 'passed', only: 'SIGTERM' }, 'sound', 'sound'))).toBe(
     'Kept exactly-once at all 2 moments. The probe was limited to moments that match "SIGTERM".',

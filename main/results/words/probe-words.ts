@@ -116,7 +116,7 @@ export function describeFaultImpact({
     ...notes.map(({ text }) => `note: it ${text}`),
     verifyFailure === undefined || outcome === 'sound' ? '' : 'the verify command failed',
     lost > 0 ? `${formatCount(lost)} ${describeMissing(missingAfterMs)}` : '',
-    twice > 0 ? `${formatCount(twice)} twice` : '',
+    twice > 0 ? `${formatCount(twice)} handled twice` : '',
     outOfOrder > 0 && !hasWarning('reordered') ? `${formatCount(outOfOrder)} out of order` : '',
     stoodStill ? 'paused until a restart' : '',
     ended > 0 && !warningText.includes('exit') ? 'exited on its own' : '',
@@ -241,9 +241,13 @@ export function splitProbeVerdict(report: ProbeReport): {
       if (broken === 0) return split(`The order of its commits and writes breaks ${promise}.`);
       return split(`${broken} of ${tried} moments break ${promise}.`);
     case 'undecided': {
-      const noViolationText = tried === 0 ? '' : `No violation was found at ${plural(tried, 'moment')}.`;
+      const counts = [
+        `No violation was found at ${plural(tried, 'moment')}.`,
+        remainderText(count('undecided'), 'undecided'),
+        remainderText(count('not reached'), 'not reached'),
+      ];
       return split(`Undecided: ${undecided ?? 'the probe could not finish'}.`, [
-        noViolationText,
+        ...(tried === 0 ? [] : counts),
         ...describeWarnings(report),
       ]);
     }
