@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { commitOrderCode, shutdownCode, type CodeByLibrary } from './fix-code.ts';
 
@@ -23,3 +24,16 @@ test.each(Object.entries(programs))(
     expect(statements.filter((line) => !tested.includes(line))).toEqual([]);
   },
 );
+
+test('the KafkaJS code for SIGTERM runs as it is pasted, and ends the process last', async () => {
+  const calls: string[] = [];
+  const record = (name: string) => () => void calls.push(name);
+  let handler = (): Promise<void> => Promise.reject(new Error('No handler was registered.'));
+  runInNewContext(shutdownCode.kafkajs?.join('\n') ?? '', {
+    consumer: { stop: record('stop'), disconnect: record('leave') },
+    producer: { disconnect: record('close') },
+    process: { once: (_: string, given: typeof handler) => (handler = given), exit: record('exit') },
+  });
+  await handler();
+  expect(calls).toEqual(['stop', 'leave', 'close', 'exit']);
+});

@@ -34,7 +34,10 @@ export const commitOrderCode: CodeByLibrary = {
     'if any(errors): raise RuntimeError(errors)',
     'consumer.commit(asynchronous=False)',
   ],
-  kafkajs: ['// In eachMessage, before it returns:', 'await producer.send({ topic, messages });'],
+  kafkajs: [
+    '// In eachMessage, before it returns and before any call of commitOffsets:',
+    'await producer.send({ topic, messages });',
+  ],
   'franz-go': [
     'opts = append(opts, kgo.DisableAutoCommit())',
     '// After each poll:',
@@ -71,9 +74,10 @@ export const shutdownCode: CodeByLibrary = {
     'consumer.close()',
   ],
   kafkajs: [
+    '// Keep the promises of any work that eachMessage leaves running in this set.',
+    'const pending = new Set();',
     "process.once('SIGTERM', async () => {",
     '  await consumer.stop();',
-    '  // Wait for any work that eachMessage has left running.',
     '  await Promise.all(pending);',
     '  await consumer.disconnect();',
     '  // Leave out the next line if the service has no producer.',

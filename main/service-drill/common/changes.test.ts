@@ -45,7 +45,7 @@ test('the advice for missing traffic points to the declared traffic, instead of 
 
 test('the exported page has the code as text', () => {
   const { text } = renderReport({ drill: buildDeploy({ a: ['kafkajs'] }), previous: null }, 'html');
-  expect(text).toMatch(/In KafkaJS:.*async \(\) =&gt; \{\n {2}await consumer\.stop/);
+  expect(text).toMatch(/In KafkaJS:.*\nconst pending.*\n.*async \(\) =&gt; \{\n {2}await consumer\.stop/);
 });
 
 test('KafkaJS is known by its default client id, and Kafka Streams does not count as the Java client', () => {

@@ -113,7 +113,10 @@ function adviseOn(service: DrilledService, finding: ServiceFinding, predicate: s
     case 'duplicated':
       // Idempotence prevents only the copies of a retry.
       return encounters.some(({ hasRepeatedResults }) => hasRepeatedResults)
-        ? { advice: 'These are further results for inputs that already had one, so its readers must tolerate them.' }
+        ? {
+            advice:
+              'These are further results for inputs that already had one. Whatever reads the results must tolerate them.',
+          }
         : findFix(service, 'duplicates');
     case 'fetchedAgain':
       return { predicate: `${predicate}, and may have handled them twice`, advice: repeatAdvice };
