@@ -35,7 +35,7 @@ test('the estimate includes the holds of a program that keeps its own positions'
   expect(estimateMomentsMs([kill], input)).toBeGreaterThan(100_000);
 });
 
-test('the estimate for selected moments says that their number can shrink', () => {
+test('the estimate for selected moments warns that their number can shrink', () => {
   expect(describeTimeNeeded({ count: 9, kind: 'selected' }, { forMs: 300_000, elapsedMs: 0, neededMs: 60_000 })).toBe(
     'The 9 selected moments need about 60 s. Some may be left out, if the program does not send their requests again.',
   );
