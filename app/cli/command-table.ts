@@ -41,9 +41,7 @@ const upOptions = {
   ),
   services: flagOption("runs the commands of the project file's services, without a question"),
   'no-services': flagOption('starts none of them (the default, except for up)'),
-  'allow-external': flagOption(
-    "lets a temporary cluster's containers use the external volumes and networks of a Compose file",
-  ),
+  'allow-external': flagOption("lets a temporary cluster's containers use your folders, volumes and networks"),
   brokers: valueOption('N', 'number of brokers (default 3)'),
   controllers: controllersOption,
   racks: valueOption('NAME,…', 'racks, assigned to the brokers in turn'),
@@ -105,6 +103,9 @@ export const serviceDrillOptions = {
   unchecked: repeatableOption('NAME', 'services: lets this service pass although its results cannot be checked'),
   'max-wait': valueOption('TIME', 'services: fails a service whose wait was certainly longer, such as 20s'),
   strict: flagOption('services: fails a service that certainly wrote duplicates'),
+  'allow-external': flagOption(
+    'services: accepts an inherited database or queue on another machine, and lets containers use your folders and volumes',
+  ),
   cluster: valueOption('NAME', 'services: the local cluster to drill (default: $HIGHWATER_CLUSTER)'),
   data: valueOption('DIR', 'services: the data directory of that cluster'),
   yes: flagOption('drills your services, or lets a drill file reach outside its cluster, without a question'),

@@ -4,6 +4,7 @@
 
 import type { SupervisorConnection } from '../../main/cluster/supervisor/control-client.ts';
 import type { InputOf } from '../../main/contract/contract.ts';
+import { describeExternalVariables } from '../../main/contract/declared-services.ts';
 import { canLoseRecords, type ComparedDrill, type ServiceDrillPlan } from '../../main/contract/service-drill.ts';
 import { isInternalTopic } from '../../main/core/partitions/internal-topics.ts';
 import { listWeakLines } from '../../main/project/grow-project.ts';
@@ -20,8 +21,9 @@ import { listenForShutdownSignals } from './end-signal.ts';
 import { printError } from './output/print-error.ts';
 import { formatServiceDrill } from './output/service-drill.ts';
 import { escapeToOneLine } from './output/terminal.ts';
-import { writeFile } from './output/write-file.ts';
+import { requireWritablePath, writeFile } from './output/write-file.ts';
 import { parseArguments, splitOffCommand, type OptionValues, type ParsedArguments } from './parse-options.ts';
+import { requireIsolatedCommand } from './run/isolated-command.ts';
 import { planTemporaryDrill } from './run/temporary-drill.ts';
 import { describeStartError, withTemporaryCluster, type CommandSetting } from './run/temporary-cluster.ts';
 import { connectToRunningCluster } from './running.ts';
@@ -48,7 +50,10 @@ export async function drillServices(args: string[], io = createStdioConsole()): 
     unchecked: [...(parsed.values.unchecked ?? [])],
     isStrict: parsed.values.strict === true,
     ...(maxWaitMs !== undefined && { maxWaitMs }),
+    ...(parsed.values['allow-external'] && { allowsExternal: true }),
   };
+  requireWritablePath('report', parsed.values.report);
+  requireWritablePath('junit', parsed.values.junit);
   try {
     if (command.length > 0 || parsed.values.file !== undefined)
       return await drillTemporaryCluster(parsed, command, criteria, io);
@@ -76,10 +81,15 @@ async function drillRunningCluster(parsed: Arguments, criteria: Criteria, io: Co
     io.note(`Cluster: ${escapeToOneLine(target.label)}`);
     if (plan.obstacles.length > 0) return report(refuse(plan), parsed, io);
     const { summary, risk } = describePlan(plan);
-    const text = [summary, risk ?? []].flat().map(escapeToOneLine).join('\n');
+    const text = [summary, risk ?? [], plan.external ? describeExternalVariables(plan.external) : []]
+      .flat()
+      .map(escapeToOneLine)
+      .join('\n');
     await confirmChange(io, parsed, target, { text, json: {}, question: `Drill the services of ${target.name}?` });
     const confirmed = plan.drill.services.filter(canLoseRecords).map(({ name }) => name);
-    return report(await follow(connection, { ...criteria, ...(!parsed.values.yes && { confirmed }) }, io), parsed, io);
+    // Only the prompt confirms what the plan lists. A script needs --allow-external.
+    const answered = !parsed.values.yes && { confirmed, ...(plan.external && { allowsExternal: true }) };
+    return report(await follow(connection, { ...criteria, ...answered }, io), parsed, io);
   } finally {
     connection.close();
   }
@@ -103,10 +113,14 @@ async function drillTemporaryCluster(
   const { json: _json, cluster, ...ofRun } = others;
   if (cluster !== undefined)
     throw new UsageError('--file or a command starts a temporary cluster, so --cluster cannot be used with it');
-  const { project, values, grownFrom, growsProject, names } = planTemporaryDrill(ofRun, command, criteria.names ?? []);
+  const { project, values, grownFrom, growsProject, names } = planTemporaryDrill(ofRun, command, criteria);
+  if (command.length > 0) requireIsolatedCommand(values);
   const input = { ...criteria, names, ...(grownFrom !== undefined && { grownFrom }) };
   const drill = (setting: CommandSetting) => drillWithCommand(setting, input, project, io);
-  const outcome = await withTemporaryCluster({ values, positionals: [] }, command, drill, { growsProject });
+  const outcome = await withTemporaryCluster({ values, positionals: [] }, command, drill, {
+    growsProject,
+    isForDrill: true,
+  });
   if ('result' in outcome) return report(outcome.result, parsed, io);
   return outcome.exitCode === 2 ? outcome.exitCode : exitCodes.undecided;
 }

@@ -63,6 +63,7 @@ export function withUserEnvironment(api: AppApi, waitForEnvironment: () => Promi
           'project.apply': delayed((input) => api.cluster(workspace).handlers['project.apply'](input)),
           'services.start': delayed((input) => api.cluster(workspace).handlers['services.start'](input)),
           'services.restart': delayed((input) => api.cluster(workspace).handlers['services.restart'](input)),
+          'serviceDrill.plan': delayed((input) => api.cluster(workspace).handlers['serviceDrill.plan'](input)),
           'serviceDrill.start': delayed((input) => api.cluster(workspace).handlers['serviceDrill.start'](input)),
           'probe.start': delayed((input) => api.cluster(workspace).handlers['probe.start'](input)),
         },

@@ -1,6 +1,8 @@
 // Types for the services that a project file declares, and that Highwater runs. They are no part of the cluster's view,
 // because views are recorded in runs and reports, which must not hold a service's command or output.
 
+import { formatList } from '../core/text/format.ts';
+
 /**
  * - `starting`: its start has begun, but it has no process yet.
  * - `restarting`: no instance runs, and one waits for `restartWallMs`.
@@ -18,7 +20,6 @@ export type DeclaredServiceState =
   | 'crash-loop'
   | 'failed';
 
-/** An exit that Highwater did not cause. */
 export type DeclaredServiceExit = {
   readonly code: number | null;
   readonly signal: string | null;
@@ -48,6 +49,8 @@ export type DeclaredService = {
   readonly crashes: number;
   /** Null if the service has not exited on its own since it was last started on request. */
   readonly lastExit: DeclaredServiceExit | null;
+  /** The exit at the last stop, until the next start. An instance that ended with an error takes precedence. */
+  readonly lastStop?: DeclaredServiceExit;
   /** The time at which an instance that has exited is started again, or null if none waits. */
   readonly restartWallMs: number | null;
   /** Set if the service runs in containers. Its `processIds` are then those of the `docker` commands that attend them. */
@@ -81,6 +84,19 @@ export const isServiceActive = ({ state }: Pick<DeclaredService, 'state'>): bool
 /** Whether a service has ended by itself, and is not started again. */
 export const hasGivenUp = ({ state }: Pick<DeclaredService, 'state'>): boolean =>
   state === 'failed' || state === 'crash-loop' || state === 'finished';
+
+/** Whether a program has ended without an error after SIGTERM. A shell, a JVM and Docker report SIGTERM as 143. */
+export const isCleanStop = ({ code, signal }: Pick<DeclaredServiceExit, 'code' | 'signal'>): boolean =>
+  code === 0 || code === 143 || signal === 'SIGTERM';
+
+/** A variable from which a service inherits the address of a database or a queue on another machine. */
+export type ExternalVariable = { readonly service: string; readonly variable: string };
+
+export function describeExternalVariables(external: readonly ExternalVariable[]): string {
+  const variables = formatList([...new Set(external.map(({ variable }) => variable))]);
+  const services = formatList([...new Set(external.map(({ service }) => service))]);
+  return `The drill could change a database or a queue on another machine, whose address reaches ${services} through ${variables}.`;
+}
 
 export const missingAddressNote =
   'The Compose files do not give it the broker’s address, so Highwater may be unable to tell its connections apart. ' +

@@ -1,6 +1,7 @@
 // A drill of the user's own services: the failures that it caused, and their effects on each service.
 // `service-drill/common` derives every verdict and sentence from this data.
 
+import type { ExternalVariable } from './declared-services.ts';
 import type { Interval } from '../core/interval.ts';
 import type { BrokerEngineView } from '../core/settings/broker-engine.ts';
 import type { ProducerOutcome } from './producer-fix.ts';
@@ -223,6 +224,8 @@ export type ServiceDrillPlan = {
   readonly canGrow?: true;
   /** The declared services that the drill needs, and that are not running. It starts only the accepted ones. */
   readonly stopped?: Readonly<Record<'accepted' | 'unaccepted', readonly string[]>>;
+  /** If it is set, the drill starts only with `allowsExternal`. */
+  readonly external?: readonly ExternalVariable[];
 };
 
 export const isServiceDrillId = (id: string): boolean => id.startsWith('services.');

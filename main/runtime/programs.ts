@@ -7,6 +7,8 @@ export type ProgramCommand = {
   readonly env: Readonly<Record<string, string>>;
   /** The program's working directory, or null for the current one. */
   readonly directory: string | null;
+  /** Set if the standard output is data. Its lines are then never cut, and the program is killed beyond this size. */
+  readonly dataBytesMax?: number;
 };
 
 export type ProgramExit = {
@@ -14,13 +16,15 @@ export type ProgramExit = {
   readonly signal: string | null;
   /** Why the command could not be started, or null if it did start. */
   readonly problem: string | null;
+  /** Set if the standard output exceeded `dataBytesMax`. It is then incomplete, whatever the exit code. */
+  readonly hasTooMuchData?: true;
 };
 
 export type RunningProgram = {
   /** The id of the command's first process, or null if it could not be started. */
   readonly pid: number | null;
   /** `receive` is called for each line of standard output and standard error. */
-  onLine(receive: (line: string) => void): void;
+  onLine(receive: (line: string, stream?: 'stderr') => void): void;
   /**
    * `receive` is called exactly once, even if the command could not be started. It is called after the program's output
    * has ended or a short timeout has passed. Except on Windows, the program's leftover processes have been killed by

@@ -44,18 +44,22 @@ import { formatExternalListenerLines } from '../output/external.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 import { guardThrottles } from '../throttle-guard.ts';
 import { listPortNotes } from '../port-notes.ts';
-import { growProjectArgument, temporaryArgument } from '../run/cluster-process.ts';
+import { drillArgument, growProjectArgument, temporaryArgument } from '../run/cluster-process.ts';
 import type { Project } from '../../../main/project/project.ts';
 
 export function run(args: string[]): Promise<number> {
   const grows = args[0] === growProjectArgument;
   return withJsonErrorReporting(args, async () => {
     const parsed = parseArguments(
-      args.slice(grows ? 1 : 0).filter((each) => each !== temporaryArgument),
+      args.slice(grows ? 1 : 0).filter((each) => each !== temporaryArgument && each !== drillArgument),
       commands.up,
     );
     const adaptProject = grows ? (await import('../../../main/project/grow-project.ts')).growProject : undefined;
-    return runCluster(parsed, { adaptProject, isTemporary: args.includes(temporaryArgument) });
+    return runCluster(parsed, {
+      adaptProject,
+      isTemporary: args.includes(temporaryArgument),
+      isForDrill: args.includes(drillArgument),
+    });
   });
 }
 
@@ -85,7 +89,7 @@ export function createShutdownSignal(parsed: ArgumentsOf<'up'>): ReturnType<type
 
 async function runCluster(
   parsed: ArgumentsOf<'up'>,
-  options: Pick<PrepareOptions, 'adaptProject' | 'isTemporary'>,
+  options: Pick<PrepareOptions, 'adaptProject' | 'isTemporary' | 'isForDrill'>,
 ): Promise<number> {
   const asJson = parsed.values.json === true;
   const end = createShutdownSignal(parsed);
@@ -149,20 +153,28 @@ type PrepareOptions = {
   readonly adaptProject?: ((project: Project) => Project) | undefined;
   /** Whether the cluster runs only for one command or drill. */
   readonly isTemporary?: boolean;
+  readonly isForDrill?: boolean;
 };
 
 /** Prepares the cluster that the command line describes, and creates the manager of all the app's clusters. */
 export async function prepareClusters<App extends OpenedApp>(
   open: (options: AppOptions) => Promise<App>,
   parsed: ArgumentsOf<'up'>,
-  { portOption = '--port', defaults, confirmCuts, adaptProject, isTemporary = false }: PrepareOptions,
+  {
+    portOption = '--port',
+    defaults,
+    confirmCuts,
+    adaptProject,
+    isTemporary = false,
+    isForDrill = false,
+  }: PrepareOptions,
 ): Promise<App> {
   rejectCombinedOptions(parsed, 'services', 'no-services');
   if (parsed.values.services === true && parsed.values.file === undefined)
     throw new UsageError('--services needs --file, with the project file that declares them');
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
   const given = await parseEngineOptions(parsed, resolveDataDir(parsed), confirm, confirmCuts, adaptProject);
-  const containers = { isTemporary, allowsExternal: parsed.values['allow-external'] === true };
+  const containers = { isTemporary, isForDrill, allowsExternal: parsed.values['allow-external'] === true };
   const engine = { ...given, ...defaults, containers, brokerScript };
   const isRootEphemeral = engine.ephemeral === true;
   // With --ephemeral, clusters that the user adds in the app are saved in a temporary directory. It is not created

@@ -1,6 +1,6 @@
 // Formats the state and the output of declared services.
 
-import type { DeclaredService, ServiceOutputLine } from '../../../main/contract/declared-services.ts';
+import { isCleanStop, type DeclaredService, type ServiceOutputLine } from '../../../main/contract/declared-services.ts';
 import { plural } from '../../../main/core/text/format.ts';
 import { formatTable } from './table.ts';
 import { escapeControlCharacters, escapeToOneLine } from './terminal.ts';
@@ -8,7 +8,10 @@ import { escapeControlCharacters, escapeToOneLine } from './terminal.ts';
 /** Output beyond this is left out while the reader of standard error lags, so that it cannot fill the memory. */
 const unreadCharactersMax = 4_000_000;
 
-export const describeServiceState = ({ state }: DeclaredService): string => state.replace('-', ' ');
+export function describeServiceState({ state, lastStop }: DeclaredService): string {
+  if (state !== 'stopped' || lastStop === undefined || isCleanStop(lastStop)) return state.replace('-', ' ');
+  return lastStop.signal === null ? `stopped with code ${lastStop.code}` : `stopped by ${lastStop.signal}`;
+}
 
 export function formatServiceTable(services: readonly DeclaredService[]): string {
   if (services.length === 0) return 'The cluster’s project file declares no services.';

@@ -26,6 +26,9 @@ export const growProjectArgument = '--grow-project-for-drill';
 /** This argument of `up` gives containers a Compose project of their own, even if the cluster's data is kept. */
 export const temporaryArgument = '--temporary-containers';
 
+/** This argument of `up` checks the services as for a drill before it starts them. */
+export const drillArgument = '--for-drill';
+
 export function startClusterProcess(upArguments: readonly string[]): ClusterProcess {
   const child = spawnCommand(
     [process.execPath, cliScript, 'up', ...upArguments, temporaryArgument, '--json', '--with-stdin'],

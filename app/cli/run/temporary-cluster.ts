@@ -14,7 +14,7 @@ import { createStdioConsole } from '../console.ts';
 import { pairsOption, rejectCombinedOptions, resolveDataDir, resolveWorkspacesDir } from '../options.ts';
 import { quotePath } from '../output/quote-path.ts';
 import { watchParentExit } from '../parent-watch.ts';
-import { growProjectArgument, startClusterProcess, type ReadyCluster } from './cluster-process.ts';
+import { drillArgument, growProjectArgument, startClusterProcess, type ReadyCluster } from './cluster-process.ts';
 import { bindCommandToCluster, type UserCommand } from './environment.ts';
 
 export type CommandSetting = ReturnType<typeof bindCommandToCluster> & {
@@ -28,7 +28,7 @@ export async function withTemporaryCluster<Result>(
   parsed: ArgumentsOf<'run'>,
   command: readonly string[],
   use: (setting: CommandSetting) => Promise<Result>,
-  { growsProject = false } = {},
+  { growsProject = false, isForDrill = false } = {},
 ): Promise<{ readonly result: Result } | { readonly exitCode: number }> {
   rejectCombinedOptions(parsed, 'keep', 'ephemeral');
   const user = { command, env: pairsOption('env', parsed.values.env) };
@@ -37,6 +37,7 @@ export async function withTemporaryCluster<Result>(
   if (parsed.values['with-parent'] === true) watchParentExit(() => parentExit.abort());
   const clusterProcess = startClusterProcess([
     ...(growsProject ? [growProjectArgument] : []),
+    ...(isForDrill ? [drillArgument] : []),
     ...listUpArguments(parsed, user),
   ]);
   const cluster = await clusterProcess.ready;

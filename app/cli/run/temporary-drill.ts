@@ -2,6 +2,7 @@
 
 import { resilientCount } from '../../../main/cluster/supervisor/fleet/replication-plan.ts';
 import { replicationDefaults } from '../../../main/cluster/supervisor/topology.ts';
+import type { InputOf } from '../../../main/contract/contract.ts';
 import { countBrokers } from '../../../main/project/grow-project.ts';
 import type { Project } from '../../../main/project/project.ts';
 import { readProject } from '../../../main/project/read-project.ts';
@@ -25,13 +26,13 @@ type TemporaryDrill = {
 export function planTemporaryDrill(
   given: RunValues,
   command: readonly string[],
-  named: readonly string[],
+  { names: named = [], unchecked = [] }: Pick<InputOf<'serviceDrill.start'>, 'names' | 'unchecked'>,
 ): TemporaryDrill {
   if (given.file === '') throw new UsageError('--file needs a project file, but the value is empty');
   const project = given.file === undefined ? null : readProject(nodeRuntime().disk, given.file);
   const startsServices = command.length === 0;
   // A named service must be tested, so one that never starts or never connects keeps the drill from passing.
-  const names = startsServices ? selectDeclared(project, given, named) : [...named];
+  const names = startsServices ? selectDeclared(project, given, named, unchecked) : [...named];
   const values: RunValues = { ...given, ...(startsServices && { services: true }) };
   const optionCount = integerOption({ values: given, positionals: [] }, 'brokers');
   const fileCount = project === null ? resilientCount : countBrokers(project);
@@ -45,7 +46,12 @@ export function planTemporaryDrill(
   return { project, values: grown, names, grownFrom, growsProject: project !== null };
 }
 
-function selectDeclared(project: Project | null, given: RunValues, named: readonly string[]): string[] {
+function selectDeclared(
+  project: Project | null,
+  given: RunValues,
+  named: readonly string[],
+  unchecked: readonly string[],
+): string[] {
   const declared = project?.services.flatMap(({ name, isTraffic }) => (isTraffic ? [] : name)) ?? [];
   if (given['no-services'] === true)
     throw new UsageError('with --no-services, a command must start your services, as in: -- ./start.sh');
@@ -58,5 +64,10 @@ function selectDeclared(project: Project | null, given: RunValues, named: readon
   const unknown = named.find((name) => !declared.includes(name));
   if (unknown !== undefined)
     throw new UsageError(`${given.file} has no service "${unknown}" to judge${didYouMean(unknown, declared)}`);
+  const misspelled = unchecked.find((name) => !declared.includes(name));
+  if (misspelled !== undefined)
+    throw new UsageError(
+      `${given.file} has no service "${misspelled}" to leave unchecked${didYouMean(misspelled, declared)}`,
+    );
   return named.length > 0 ? [...named] : declared;
 }

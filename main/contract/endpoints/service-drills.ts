@@ -22,6 +22,8 @@ export const serviceDrillEndpointInputs = {
     repeats: v.optional(drillId),
     /** The services whose risk of a loss the user has confirmed. If another one is now at risk, the drill does not start. */
     confirmed: v.optional(names),
+    /** Accepts that services inherit the address of a database or a queue on another machine. */
+    allowsExternal: v.optional(v.boolean()),
     grownFrom,
   }),
   /** Ends the drill, and responds when its failure has been repaired. */

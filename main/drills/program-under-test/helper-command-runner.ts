@@ -19,7 +19,10 @@ export type HelperCommandRunnerOptions = {
 };
 
 export type CommandOutcome = {
+  /** The standard output. */
   readonly lines: readonly string[];
+  /** Absent if the command did not start, did not exit by itself, or printed too much. */
+  readonly exitCode?: number;
   /** Describes how the command failed, including its last output. Null if it exited with code 0. */
   readonly failure: string | null;
   /** Whether the command could not be started, for example because it does not exist. Retrying it would not help. */
@@ -27,8 +30,16 @@ export type CommandOutcome = {
 };
 
 const linesQuoted = 3;
+const quotedLengthMax = 1000;
+/** This is room for more than a million UUIDs. */
+const outputMegabytesMax = 50;
 /** The exit codes with which a shell reports a command that is not executable or not found. */
 const missingCodes = [126, 127];
+
+export const buildUnstartedOutcome = (failure: string): CommandOutcome => ({ lines: [], failure, isMissing: true });
+
+const quoteLine = (line: string): string =>
+  `  ${line.length > quotedLengthMax ? `${line.slice(0, quotedLengthMax)}…` : line}`;
 
 export class HelperCommandRunner {
   readonly #options: HelperCommandRunnerOptions;
@@ -43,18 +54,36 @@ export class HelperCommandRunner {
   run(command: readonly string[], timeoutMs: number, extraValues: PlaceholderValues = {}): Promise<CommandOutcome> {
     if (this.#isStopped) return Promise.resolve({ lines: [], failure: 'the run has ended', isMissing: false });
     const { clock, programs, plan, values } = this.#options;
-    const program = programs.start(buildCommand(command, plan, { ...values(), ...extraValues }));
+    const program = programs.start({
+      ...buildCommand(command, plan, { ...values(), ...extraValues }),
+      dataBytesMax: outputMegabytesMax * 1e6,
+    });
     const lines: string[] = [];
-    program.onLine((line) => void lines.push(line));
+    const lastLines: string[] = [];
+    program.onLine((line, stream) => {
+      if (stream !== 'stderr') lines.push(line);
+      if (lastLines.push(line) > linesQuoted) lastLines.shift();
+    });
     let isLate = false;
     const timer = clock.at(clock.monotonicMs() + timeoutMs, () => (isLate = program.signal('SIGKILL')));
     const outcome = new Promise<CommandOutcome>((resolve) =>
       program.onExit((exit) => {
         timer.cancel();
+        if (exit.hasTooMuchData)
+          return resolve({
+            lines: [],
+            failure: `more than ${outputMegabytesMax} MB of output, at which it was stopped`,
+            isMissing: false,
+          });
         const reason = isLate ? `a timeout after ${timeoutMs / 1000} s` : formatProgramExit(exit);
-        const failure = [reason, ...lines.slice(-linesQuoted).map((line) => `  ${line}`)].join('\n');
+        const failure = [reason, ...lastLines.map(quoteLine)].join('\n');
         const isMissing = exit.problem !== null || missingCodes.includes(exit.code ?? 0);
-        resolve({ lines, failure: exit.code === 0 ? null : failure, isMissing });
+        resolve({
+          lines,
+          failure: exit.code === 0 ? null : failure,
+          isMissing,
+          ...(exit.code !== null && !isLate && { exitCode: exit.code }),
+        });
       }),
     );
     this.#running.set(program, outcome);

@@ -13,8 +13,10 @@ export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory' |
   readonly containers?: {
     /** Gives the containers a Compose project of their own even if the cluster's data is kept. */
     readonly isTemporary?: boolean;
-    /** Lets such a project use external volumes, networks and containers. */
+    /** Lets such a project use the user's folders, and external volumes, networks and containers. */
     readonly allowsExternal?: boolean;
+    /** Refuses an inherited database on another machine before any service starts, unless `allowsExternal` is set. */
+    readonly isForDrill?: boolean;
   };
   /** Runs the nodes at a lower CPU priority, so that an experiment does not starve the user's cluster. */
   readonly isBackground?: boolean;

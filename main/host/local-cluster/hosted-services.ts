@@ -76,6 +76,11 @@ export class HostedServices {
     const services = this.ofLaunch;
     if (services.length === 0) return;
     const { manager, consent } = await this.#load();
+    const { isForDrill, allowsExternal = false } = this.#options.launch.containers ?? {};
+    if (isForDrill === true) {
+      const { requireIsolation } = await import('../services/require-isolation.ts');
+      requireIsolation(await manager.findInherited(services), { allowsExternal });
+    }
     consent.acceptOnce(services);
     let { question } = await manager.start('start', services, {});
     if (question !== null && (await confirm?.(question)) === true)
@@ -121,7 +126,9 @@ export class HostedServices {
         const manager = this.#manager;
         if (manager === null) return drill['serviceDrill.start'](input);
         const { runDrillWithServices } = await import('../services/drill-with-services.ts');
-        return runDrillWithServices(manager, this.#options.pushes, input, drill);
+        const { pushes, runtime, supervisor } = this.#options;
+        const listObserved = () => supervisor.view.view().declaredServices ?? [];
+        return runDrillWithServices({ manager, pushes, clock: runtime.clock, listObserved }, input, drill);
       },
       'probe.planService': ({ name }) => this.#planProbe(name),
       'services.list': () => ({ services: this.list() }),

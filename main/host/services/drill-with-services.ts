@@ -5,9 +5,25 @@ import { isServiceActive, type DeclaredService } from '../../contract/declared-s
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { PushDispatcher } from '../../contract/pushes.ts';
 import type { ServiceDrillPlan } from '../../contract/service-drill.ts';
+import type { DeclaredServiceView } from '../../contract/service-views.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { pause } from '../../runtime/pause.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import { mayStartTraffic, type JudgedService } from './judge-traffic.ts';
+import { listBrokerRefusals, listExternal, requireIsolation, type ServiceAddress } from './require-isolation.ts';
 import type { ServiceManager } from './service-manager.ts';
 
 export type DrillHandlers = Pick<EndpointHandlers, 'serviceDrill.plan' | 'serviceDrill.start'>;
+
+type DrillSetting = {
+  readonly manager: ServiceManager;
+  readonly pushes: PushDispatcher;
+  readonly clock: Clock;
+  /** Returns what the brokers have seen of each declared service. */
+  readonly listObserved: () => readonly Omit<DeclaredServiceView, 'bootstrap' | 'processIds'>[];
+};
+
+const trafficPollMs = 200;
 
 /**
  * Returns the traffic and the named services, as far as they are not running. Without names, the other services are
@@ -20,33 +36,100 @@ function selectForDrill(services: readonly DeclaredService[], names: readonly st
     .map(({ name }) => name);
 }
 
-/** Adds to a plan what the drill would start, because its confirmation must list that. */
-export function planWithServices(manager: ServiceManager, plan: ServiceDrillPlan): ServiceDrillPlan {
+/** Covers every service that would run during the drill, because each of them meets the failures. */
+function findAddresses(manager: ServiceManager, needed: readonly string[]): Promise<ServiceAddress[]> {
+  const active = manager.list().flatMap((each) => (isServiceActive(each) ? each.name : []));
+  const names = [...active, ...needed.filter((name) => manager.isAccepted(name))];
+  return manager.findInherited(manager.definitions.filter(({ name }) => names.includes(name)));
+}
+
+/** Adds to a plan what the drill would start and reach, because its confirmation must list that. */
+export async function planWithServices(manager: ServiceManager, plan: ServiceDrillPlan): Promise<ServiceDrillPlan> {
   const needed = selectForDrill(manager.list(), plan.drill.criteria.names);
   const accepted = needed.filter((name) => manager.isAccepted(name));
-  return { ...plan, stopped: { accepted, unaccepted: needed.filter((name) => !accepted.includes(name)) } };
+  const found = await findAddresses(manager, needed);
+  const external = listExternal(found);
+  return {
+    ...plan,
+    obstacles: [...plan.obstacles, ...listBrokerRefusals(found)],
+    stopped: { accepted, unaccepted: needed.filter((name) => !accepted.includes(name)) },
+    ...(external.length > 0 && { external }),
+  };
+}
+
+function listJudged({ manager, listObserved }: DrillSetting, names: readonly string[]): JudgedService[] {
+  const observed = listObserved();
+  return manager
+    .list()
+    .filter(
+      ({ name, isTraffic, state }) => !isTraffic && state !== 'stopped' && (names.length === 0 || names.includes(name)),
+    )
+    .map((service) => {
+      const {
+        hasConnected = false,
+        groupIds = [],
+        readTopics = [],
+      } = observed.find(({ name }) => name === service.name) ?? {};
+      const hasCheck = typeof manager.findRunner(service.name)?.definition.check === 'object';
+      const isReader = hasCheck || groupIds.length + readTopics.length > 0;
+      return { hasConnected, isReader, isActive: isServiceActive(service) };
+    });
+}
+
+/** Resolves with false if the drill has ended first. */
+async function waitForReader(
+  setting: DrillSetting,
+  { names, traffic }: Record<'names' | 'traffic', readonly string[]>,
+  ended: AbortSignal,
+): Promise<boolean> {
+  const { clock, manager } = setting;
+  const startMs = clock.monotonicMs();
+  const isDue = (): boolean => mayStartTraffic(listJudged(setting, names), clock.monotonicMs() - startMs);
+  if (!isDue()) for (const name of traffic) manager.note(name, 'Waiting until a service reads from this cluster…');
+  while (!ended.aborted && !isDue()) await pause(clock, trafficPollMs);
+  return !ended.aborted;
 }
 
 export async function runDrillWithServices(
-  manager: ServiceManager,
-  pushes: PushDispatcher,
+  setting: DrillSetting,
   input: InputOf<'serviceDrill.start'>,
   { 'serviceDrill.plan': plan, 'serviceDrill.start': start }: DrillHandlers,
 ): Promise<OutputOf<'serviceDrill.start'>> {
+  const { manager, pushes } = setting;
   const { drill: planned, obstacles } = await plan(input);
   // A drill that is refused must not start anything.
   if (obstacles.length > 0) return start(input);
-  const started = await manager.startAccepted(selectForDrill(manager.list(), planned.criteria.names));
-  if (started.length === 0) return start(input);
+  const { names } = planned.criteria;
+  const needed = selectForDrill(manager.list(), names);
+  requireIsolation(await findAddresses(manager, needed), { allowsExternal: input.allowsExternal === true });
+  const traffic = manager
+    .list()
+    .flatMap(({ name, isTraffic }) => (isTraffic && needed.includes(name) && manager.isAccepted(name) ? name : []));
+  const started = await manager.startAccepted(needed.filter((name) => !traffic.includes(name)));
+  if (started.length + traffic.length === 0) return start(input);
+  const ended = new AbortController();
   const end = (): Promise<void> => {
+    ended.abort();
     unsubscribe();
     // Applying the project file may have removed a service in the meantime.
     return manager.stop(manager.list().flatMap(({ name }) => (started.includes(name) ? name : [])));
   };
+  const startTraffic = async (): Promise<void> => {
+    if (!(await waitForReader(setting, { names, traffic }, ended.signal))) return;
+    // Traffic that the user has started in the meantime outlives the drill.
+    const idle = selectForDrill(manager.list(), names).filter((name) => traffic.includes(name));
+    started.push(...idle);
+    await manager.startAccepted(idle);
+  };
   // Only one drill of services runs at a time, and the start of a second one is refused.
   const unsubscribe = pushes.subscribe('serviceDrill.progress', ({ drill }) => drill.phase === 'over' && void end());
   try {
-    return await start(input);
+    const drill = await start(input);
+    if (traffic.length > 0)
+      startTraffic().catch((error: unknown) => {
+        for (const name of traffic) manager.note(name, `Not started: ${errorMessage(error)}.`);
+      });
+    return drill;
   } catch (error) {
     await end();
     throw error;

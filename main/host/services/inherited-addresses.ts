@@ -60,7 +60,7 @@ const toWords = (name: string): string =>
 function namesBrokers(name: string, { scheme, addresses }: ParsedAddresses): boolean {
   if (besideBrokersName.test(name)) return false;
   if (scheme !== null) return kafkaScheme.test(scheme) || (/^(?:ssl|tcp)$/.test(scheme) && kafkaName.test(name));
-  // Without a port or a dot, a value such as "3" or "true" is a setting, unless the name says that it is a host.
+  // Without a port or a dot, a value such as "3" or "true" is a setting, unless the name ends in HOST.
   const isAddress = ({ host, port }: HostAddress): boolean =>
     port !== null || /\.\w+\.|[a-z]\.[a-z]|^localhost$/.test(host) || /HOST(?:S|NAME)?$/.test(name);
   if (kafkaName.test(name) && addressName.test(name)) return addresses.every(isAddress);

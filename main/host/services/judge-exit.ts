@@ -1,5 +1,6 @@
 // Decides what follows when an instance of a service exits on its own. This module does no I/O.
 
+import { isCleanStop } from '../../contract/declared-services.ts';
 import type { ProgramExit } from '../../runtime/programs.ts';
 
 /** An instance that has run for this long has recovered from its earlier exits. A JVM can need 20 s just to fail. */
@@ -52,6 +53,13 @@ export function judgeExit(facts: ExitFacts): ExitOutcome {
   const delayMs = firstDelayMs * 2 ** (exitsInRow - 1);
   const sentence = `${exited} It is started again in ${delayMs / 1000} s.`;
   return { kind: 'restart', delayMs, exitsInRow, sentence };
+}
+
+/** Returns the sentence for an instance that has exited in time after a request to stop. */
+export function describeStop(exit: ProgramExit): string {
+  if (exit.code === null && exit.signal === null) return 'Stopped.';
+  const how = exit.signal === null ? `with exit code ${exit.code}` : `by ${exit.signal}`;
+  return `Stopped ${how}.${isCleanStop(exit) ? '' : ' Its shutdown may not have finished.'}`;
 }
 
 function describeFailedStart(problem: string, program: string | null): string {

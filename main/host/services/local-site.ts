@@ -4,7 +4,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
-import { externalBootstrapServers } from '../../cluster/supervisor/topology.ts';
+import { externalBootstrapServers, portsOf } from '../../cluster/supervisor/topology.ts';
 import { listPlaceholders } from '../../drills/program-under-test/placeholders.ts';
 import {
   addHighwaterCommand,
@@ -16,10 +16,11 @@ import { nodeProgramLauncher } from '../../runtime/node/node-programs.ts';
 import { replaceShell } from '../../runtime/node/replace-shell.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
+import { findCommandAddresses } from './command-addresses.ts';
 import { ContainerSite } from './compose/container-site.ts';
 import { ContainerAccess } from './container-access.ts';
 import { lineLengthMax } from './service-output.ts';
-import type { ServiceSite } from './service-runner.ts';
+import type { ServiceSite } from './service-site.ts';
 
 export type LocalSiteOptions = {
   readonly runtime: Runtime;
@@ -74,6 +75,10 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
     programs: nodeProgramLauncher({ completeEnvironment, lineLengthMax }),
     containers,
     valuesOf,
+    async findInherited(service) {
+      if (service.compose !== undefined) return [];
+      return findCommandAddresses(service, supervisor.topology.brokers.flatMap(portsOf));
+    },
     async prepare({ name, command, directory, env, instances }) {
       if (!runtime.disk.isDirectory(directory))
         throw new ClusterError('SERVICE_NOT_STARTED', `The folder ${directory} does not exist.`);

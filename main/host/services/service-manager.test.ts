@@ -10,6 +10,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { buildDrill } from '../../service-drill/common/drills.test-kit.ts';
 import { describePlan } from '../../service-drill/common/headline.ts';
 import { planWithServices, runDrillWithServices, type DrillHandlers } from './drill-with-services.ts';
+import type { InheritedAddress } from './inherited-addresses.ts';
 import { ServiceConsent } from './service-consent.ts';
 import { ServiceManager } from './service-manager.ts';
 
@@ -18,7 +19,7 @@ type FakeProcess = { readonly name: string; print(line: string): void; exit(code
 const parse = (services: string) =>
   loadProject({ where: 'highwater.yaml', text: `services: { ${services} }`, read: () => new Uint8Array() }).services;
 
-/** A program's name is its command and its instance. One whose command is `stubborn` ignores SIGTERM. */
+/** A program's name is its command and its instance. One whose command is `stubborn` ignores SIGTERM, and `throws` fails at it. */
 function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock, disk } = world.runtimeFor(1);
@@ -35,15 +36,17 @@ function setUp() {
       onLine: (receive: typeof print) => void (print = receive),
       onExit: (receive: typeof exited) => void (exited = receive),
       signal: () => exit(null) !== false,
-      shutDown: () => void (word !== 'stubborn' && clock.soon(() => exit(0))),
+      shutDown: () => void (word !== 'stubborn' && clock.soon(() => exit(word === 'throws' ? 1 : 0))),
     };
   };
   const pushes = new PushDispatcher();
+  const inherited = new Map<string, InheritedAddress[]>();
   const manager = new ServiceManager({
     site: {
       clock,
       programs: { canFreeze: true, start },
       prepare: ({ command }) => Promise.resolve([command].flat()),
+      findInherited: ({ name }) => Promise.resolve(inherited.get(name) ?? []),
       valuesOf: (_, instance) => ({ bootstrap: 'broker:1', instance: String(instance) }),
       markStarted: () => undefined,
       markExited: () => undefined,
@@ -60,6 +63,8 @@ function setUp() {
   };
   return {
     world,
+    clock,
+    inherited,
     manager,
     pushes,
     starts,
@@ -177,39 +182,95 @@ test('applying a file touches only the changed services, and leaves a stopped on
   expect(await settle(manager.startAccepted(['c']))).toEqual([]);
 });
 
-test('traffic runs from the start of a drill until its end, or its refusal', async () => {
-  const { world, manager, pushes, listRunning, acceptAndStart, settle } = setUp();
+test('traffic runs from the first connection of a reader until the end of the drill', async () => {
+  const { world, clock, manager, pushes, listRunning, acceptAndStart, settle } = setUp();
   await acceptAndStart('a: { command: a }, load: { command: load, traffic: true }');
   expect(listRunning()).toEqual(['a#1']);
+  const reader = { name: 'a', hasConnected: false, groupIds: ['a'], readTopics: [], writtenTopics: [] };
+  const setting = { manager, pushes, clock, listObserved: () => [reader] };
   const input = { names: [], isStrict: false };
   const plan = { drill: buildDrill([]), obstacles: [] };
   const withStart = (start: DrillHandlers['serviceDrill.start']) => ({
     'serviceDrill.plan': () => plan,
     'serviceDrill.start': start,
   });
-  expect(describePlan(planWithServices(manager, plan)).summary).toContain('It starts load, and stops it afterwards.');
+  expect(describePlan(await planWithServices(manager, plan)).summary).toContain(
+    'It starts load, and stops it afterwards.',
+  );
   const refuse = () => Promise.reject(new Error('refused'));
-  await expect(settle(runDrillWithServices(manager, pushes, input, withStart(refuse)))).rejects.toThrow('refused');
+  await expect(settle(runDrillWithServices(setting, input, withStart(refuse)))).rejects.toThrow('refused');
   expect(listRunning()).toEqual(['a#1']);
   const over = { drill: { phase: 'over' } } as OutputOf<'serviceDrill.start'>;
   await settle(
     runDrillWithServices(
-      manager,
-      pushes,
+      setting,
       input,
       withStart(() => over),
     ),
   );
+  await world.runFor(120_000);
+  expect(listRunning()).toEqual(['a#1']);
+  reader.hasConnected = true;
+  await world.runFor(1000);
   expect(listRunning()).toEqual(['a#1', 'load#1']);
   pushes.push('serviceDrill.progress', over);
   await world.runFor(10);
   expect(listRunning()).toEqual(['a#1']);
 });
 
+test('no service starts if one would inherit the brokers of another cluster', async () => {
+  const { manager, inherited, starts, acceptAndStart } = setUp();
+  const services = 'a: { command: a }, b: { command: b }';
+  inherited.set('b', [{ variable: 'BROKERS', kind: 'brokers' }]);
+  await expect(acceptAndStart(services)).rejects.toThrow("env: { BROKERS: '{bootstrap}' }");
+  const { question } = manager.compare(parse(services));
+  await expect(manager.apply(parse(services), question?.token)).rejects.toThrow('b would inherit');
+  expect(starts).toEqual([]);
+});
+
+test('a drill needs consent to an inherited database, which does not admit other brokers', async () => {
+  const { manager, pushes, clock, inherited, starts, acceptAndStart, settle } = setUp();
+  inherited.set('a', [{ variable: 'DATABASE_URL', kind: 'database' }]);
+  await acceptAndStart('a: { command: a }, load: { command: load, traffic: true }');
+  const plan = { drill: buildDrill([]), obstacles: [] };
+  const handlers = { 'serviceDrill.plan': () => plan, 'serviceDrill.start': () => Promise.reject(new Error('began')) };
+  const drill = (allowsExternal: boolean) =>
+    settle(runDrillWithServices({ manager, pushes, clock, listObserved: () => [] }, { allowsExternal }, handlers));
+  expect((await planWithServices(manager, plan)).external).toEqual([{ service: 'a', variable: 'DATABASE_URL' }]);
+  await expect(drill(false)).rejects.toThrow(/DATABASE_URL.*--allow-external/);
+  await expect(drill(true)).rejects.toThrow('began');
+  inherited.set('load', [{ variable: 'BROKERS', kind: 'brokers' }]);
+  expect((await planWithServices(manager, plan)).obstacles).toEqual([expect.stringContaining('load would inherit')]);
+  await expect(drill(true)).rejects.toThrow('load would inherit');
+  expect(starts).toEqual(['a#1']);
+});
+
+test('a check does not run without consent', async () => {
+  const { manager, starts, readText, settle } = setUp();
+  await settle(manager.load(parse('a: { command: a, check: list }')));
+  const outcome = await settle(assertDefined(manager.findRunner('a'), 'a').check(1000, new AbortController().signal));
+  expect([outcome.failure, ...readText()]).toEqual(Array(2).fill(expect.stringContaining('have not accepted')));
+  expect(starts).toEqual([]);
+});
+
+test('a stop and a deploy report the exit code', async () => {
+  const { manager, readText, acceptAndStart, settle } = setUp();
+  await acceptAndStart('a: { command: throws }');
+  const endings: unknown[] = [];
+  const runner = assertDefined(manager.findRunner('a'), 'a');
+  await settle(runner.replace(1, 'stop', async (ending, { code }) => void endings.push(ending, code)));
+  expect(endings).toEqual(['stopped', 1]);
+  await settle(manager.stop());
+  expect(runner.view).toMatchObject({ state: 'stopped', lastStop: { code: 1 }, lastExit: null, crashes: 0 });
+  expect(readText().at(-1)).toBe('Stopped with exit code 1. Its shutdown may not have finished.');
+  await settle(manager.startAccepted(['a']));
+  expect(runner.view.lastStop).toBeUndefined();
+});
+
 test('the confirmation of a drill names the services that it will not start without consent', async () => {
   const { manager, settle } = setUp();
   await settle(manager.load(parse('a: { command: a }')));
-  const plan = planWithServices(manager, { drill: buildDrill([]), obstacles: [] });
+  const plan = await planWithServices(manager, { drill: buildDrill([]), obstacles: [] });
   expect(describePlan(plan).summary).toContain('It does not start a until you have accepted its command');
 });
 

@@ -10,9 +10,11 @@ import { formatList } from '../../core/text/format.ts';
 import type { ComposeService, ProjectService } from '../../project/project.ts';
 import { digest } from '../../project/risk-review.ts';
 import type { Container } from './compose/docker.ts';
+import { requireIsolation, type ServiceAddress } from './require-isolation.ts';
 import type { ServiceConsent } from './service-consent.ts';
 import { ServiceOutput } from './service-output.ts';
-import { ServiceRunner, type ServiceSite } from './service-runner.ts';
+import { ServiceRunner } from './service-runner.ts';
+import type { ServiceSite } from './service-site.ts';
 
 export type ServiceManagerOptions = {
   readonly site: ServiceSite;
@@ -107,6 +109,8 @@ export class ServiceManager {
     // A question about all services includes the traffic, because a drill cannot ask before it starts that.
     const named = selectByName(services, names);
     const { consent, site } = this.#options;
+    const wanted = names === undefined ? named.filter(({ isTraffic }) => !isTraffic) : named;
+    await this.#requireOwnCluster(wanted);
     const inContainers = named.filter(isComposeService);
     const replaced =
       inContainers.length === 0
@@ -118,8 +122,22 @@ export class ServiceManager {
     if (ofCommands !== null) consent.accept(named);
     site.containers?.allowReplacing(replaced);
     await this.load(services);
-    await this.#run(how, names === undefined ? named.filter(({ isTraffic }) => !isTraffic) : named);
+    await this.#run(how, wanted);
     return { question: null, services: this.list() };
+  }
+
+  /** Lists the inherited variables through which the services could change data outside this cluster. */
+  async findInherited(services: readonly ProjectService[]): Promise<ServiceAddress[]> {
+    const found = services.map(async (service) => {
+      const addresses = (await this.#options.site.findInherited?.(service)) ?? [];
+      return addresses.map((each) => ({ ...each, service: service.name }));
+    });
+    return (await Promise.all(found)).flat();
+  }
+
+  /** Adds a sentence of Highwater's to the output of a service. */
+  note(name: string, text: string): void {
+    this.#print(name, 1, 'note', text);
   }
 
   isAccepted(name: string): boolean {
@@ -167,6 +185,8 @@ export class ServiceManager {
 
   /** Carries out what `compare` lists. `token` is that of the question which the user has accepted. */
   async apply(services: readonly ProjectService[], token: string | undefined): Promise<void> {
+    const planned = this.#plan(services);
+    await this.#requireOwnCluster([...planned.started, ...planned.restarted]);
     const { started, restarted, stopped } = this.#plan(services);
     const question = this.#options.consent.ask([...started, ...restarted]);
     if (question !== null && question.token !== token)
@@ -183,6 +203,11 @@ export class ServiceManager {
     this.#isClosed = true;
     await Promise.all([...this.#runners.values()].map((runner) => runner.close()));
     this.#output.flush();
+  }
+
+  /** Only a drill asks about databases, because it kills a service in the middle of its writes. */
+  async #requireOwnCluster(services: readonly ProjectService[]): Promise<void> {
+    requireIsolation(await this.findInherited(services), { allowsExternal: true });
   }
 
   #plan(services: readonly ProjectService[]) {
@@ -227,8 +252,14 @@ export class ServiceManager {
   }
 
   #createRunner(service: ProjectService): ServiceRunner {
-    return new ServiceRunner(service, {
-      site: this.#options.site,
+    const { site, consent } = this.#options;
+    // Every command of a service is prepared first, including a check of a service that the user runs by hand.
+    const prepare: ServiceSite['prepare'] = (command) =>
+      consent.ask([runner.definition]) === null
+        ? site.prepare(command)
+        : Promise.reject(new ClusterError('RISKS_NOT_ACCEPTED', 'You have not accepted the commands of this service.'));
+    const runner: ServiceRunner = new ServiceRunner(service, {
+      site: { ...site, prepare },
       peers: {
         find: (name) => this.#runners.values().find(({ definition }) => definition.compose?.service === name)?.view,
         start: (name) => this.startAccepted([name]),
@@ -237,6 +268,7 @@ export class ServiceManager {
       print: (instance, kind, text) => this.#print(service.name, instance, kind, text),
       onChange: () => this.#publish(),
     });
+    return runner;
   }
 
   #print(name: string, instance: number, kind: ServiceOutputLine['kind'], text: string): void {

@@ -1,6 +1,7 @@
 // Runs the instances of one declared service, and restarts those that exit with an error.
 
 import {
+  isCleanStop,
   missingAddressNote,
   type DeclaredService,
   type DeclaredServiceState,
@@ -9,30 +10,17 @@ import {
 import { assertDefined } from '../../core/assert.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { formatDuration } from '../../core/text/format.ts';
-import { HelperCommandRunner, type CommandOutcome } from '../../drills/program-under-test/helper-command-runner.ts';
-import type { PlaceholderValues } from '../../drills/program-under-test/placeholders.ts';
+import { buildUnstartedOutcome, type CommandOutcome } from '../../drills/program-under-test/helper-command-runner.ts';
 import { ProgramInstances, type ProgramProcess } from '../../drills/program-under-test/program-instances.ts';
-import type { CommandService, ProjectService } from '../../project/project.ts';
+import type { ProjectService } from '../../project/project.ts';
 import type { ProgramExit, ProgramLauncher } from '../../runtime/programs.ts';
-import type { Clock, Timer } from '../../runtime/runtime.ts';
+import type { Timer } from '../../runtime/runtime.ts';
 import type { InstanceEnding } from '../../service-drill/service-drill-environment.ts';
-import type { ContainerSite, DeclaredPeers } from './compose/container-site.ts';
-import { judgeExit, type ExitOutcome } from './judge-exit.ts';
+import type { DeclaredPeers } from './compose/container-site.ts';
+import { describeStop, judgeExit, type ExitOutcome } from './judge-exit.ts';
+import { runHelperCommand, type HelperCommand } from './run-helper-command.ts';
 import { formatCommand } from './service-consent.ts';
-
-/** Connects services to the machine and the cluster on which they run. */
-export type ServiceSite = {
-  readonly clock: Clock;
-  readonly programs: ProgramLauncher;
-  /** Resolves with the words of the command. Rejects with a complete sentence if the service cannot be started. */
-  prepare(service: CommandService): Promise<readonly string[]>;
-  /** Absent on a site that cannot run containers. */
-  readonly containers?: Pick<ContainerSite, 'prepare' | 'listReplaced' | 'allowReplacing'>;
-  /** With `isOutside`, the values are for a command that runs on this machine, beside the instance's container. */
-  valuesOf(name: string, instance: number, isOutside?: boolean): PlaceholderValues;
-  markStarted(name: string, instance: number, pid: number): void;
-  markExited(name: string, instance: number): void;
-};
+import type { ServiceSite } from './service-site.ts';
 
 type RunnerOptions = {
   readonly site: ServiceSite;
@@ -62,7 +50,10 @@ export class ServiceRunner {
   #crashes = 0;
   #lastExit: DeclaredService['lastExit'] = null;
   #address: string | null = null;
-  #checkFailure: string | null = null;
+  #lastStop: DeclaredService['lastStop'];
+  /** The latest exit of each instance, whatever caused it. */
+  readonly #exits = new Map<number, ProgramExit>();
+  readonly #helperFailures = new Map<string, string | null>();
   /** Requests run one after another, so that a start never overlaps the stop before it. */
   #lastRequest: Promise<unknown> = Promise.resolve();
   #pendingRequests = 0;
@@ -96,6 +87,7 @@ export class ServiceRunner {
       startedWallMs: running.at(-1)?.startedWallMs ?? null,
       crashes: this.#crashes,
       lastExit: this.#lastExit,
+      ...(this.#lastStop && { lastStop: this.#lastStop }),
       restartWallMs: restartTimes.length === 0 ? null : Math.min(...restartTimes),
       ...(compose && { container: { progress: this.#progress, lacksAddress: this.#lacksAddress } }),
     };
@@ -135,7 +127,11 @@ export class ServiceRunner {
   }
 
   /** Stops or kills one running instance for a drill, and starts it again after `whileDown`, even if that fails. */
-  replace(number: number, how: 'stop' | 'kill', whileDown: (ending: InstanceEnding) => Promise<void>): Promise<void> {
+  replace(
+    number: number,
+    how: 'stop' | 'kill',
+    whileDown: (ending: InstanceEnding, exit: ProgramExit) => Promise<void>,
+  ): Promise<void> {
     return this.#request(async () => {
       const instances = this.#instances;
       if (instances === null || !this.runningInstances.includes(number)) return;
@@ -145,7 +141,7 @@ export class ServiceRunner {
       this.#options.onChange();
       const ending = await (how === 'stop' ? this.#stopInstance(instances, number) : instances.killInstance(number));
       try {
-        await whileDown(ending === 'killed' ? 'killed' : 'stopped');
+        await whileDown(ending, this.#getExit(number));
       } finally {
         this.#startInstance(number);
       }
@@ -153,22 +149,24 @@ export class ServiceRunner {
   }
 
   /** Runs the service's `check`. A failure is reported in the outcome. */
-  async check(timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome> {
-    const { site } = this.#options;
-    const { definition } = this;
-    if (typeof definition.check !== 'object') return { lines: [], failure: 'it has no check', isMissing: true };
-    const command = await site.prepare({ ...definition, compose: undefined, command: definition.check.command });
-    const values = (): PlaceholderValues => site.valuesOf(definition.name, 1, definition.compose !== undefined);
-    const commands = new HelperCommandRunner({ clock: site.clock, programs: site.programs, plan: definition, values });
-    const stop = (): void => void commands.stop();
+  check(timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome> {
+    const { check } = this.definition;
+    if (typeof check !== 'object') return Promise.resolve(buildUnstartedOutcome('it has no check'));
+    return this.runHelper({ name: 'check', command: check.command }, timeoutMs, signal);
+  }
+
+  /**
+   * Runs a command on this machine, with the service's folder and variables. A failure, or a lack of consent, is reported
+   * in the outcome and in the service's output.
+   */
+  async runHelper(helper: HelperCommand, timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome> {
     const ended = AbortSignal.any([signal, this.#closing.signal]);
-    if (ended.aborted) stop();
-    ended.addEventListener('abort', stop);
-    const outcome = await commands.run(command, timeoutMs).finally(() => ended.removeEventListener('abort', stop));
+    const outcome = await runHelperCommand(this.#options.site, this.definition, helper, { timeoutMs, signal: ended });
     const { failure } = outcome;
-    if (failure !== null && failure !== this.#checkFailure && !ended.aborted)
-      for (const line of `Its check failed with ${failure}`.split('\n')) this.#options.print(1, 'problem', line);
-    this.#checkFailure = failure;
+    if (failure !== null && failure !== this.#helperFailures.get(helper.name) && !ended.aborted)
+      for (const line of `Its ${helper.name} failed with ${failure}`.split('\n'))
+        this.#options.print(1, 'problem', line);
+    this.#helperFailures.set(helper.name, failure);
     return outcome;
   }
 
@@ -202,6 +200,7 @@ export class ServiceRunner {
   async #start(definition: ProjectService, signal: AbortSignal): Promise<void> {
     if (this.#isClosed || this.#instances?.running === this.definition.instances) return;
     this.#forgetExits();
+    this.#lastStop = undefined;
     if (this.#instances === null || this.#instances.running === 0) {
       this.definition = definition;
       this.#transition = 'starting';
@@ -243,7 +242,16 @@ export class ServiceRunner {
     if (instances === null || instances.running === 0) return;
     this.#transition = 'stopping';
     this.#options.onChange();
-    await Promise.all(instances.runningProcesses.map(({ number }) => this.#stopInstance(instances, number)));
+    const numbers = this.runningInstances;
+    await Promise.all(numbers.map((number) => this.#stopInstance(instances, number)));
+    const exits = this.canDeploy ? numbers.map((number) => this.#getExit(number)) : [];
+    const exit = exits.find((each) => !isCleanStop(each)) ?? exits[0];
+    if (exit?.problem === null)
+      this.#lastStop = { code: exit.code, signal: exit.signal, wallMs: this.#options.site.clock.wallMs() };
+  }
+
+  #getExit(number: number): ProgramExit {
+    return assertDefined(this.#exits.get(number), 'the exit of an instance that has ended');
   }
 
   async #stopInstance(instances: ProgramInstances, number: number): Promise<InstanceEnding> {
@@ -251,8 +259,11 @@ export class ServiceRunner {
     const timeout = formatDuration(this.definition.stopTimeoutMs);
     print(number, 'note', `Stopping. It is killed unless it exits within ${timeout}.`);
     const isKilled = (await instances.stopInstance(number, this.definition.stopTimeoutMs)) === 'killed';
+    const exit = this.#getExit(number);
     if (isKilled) print(number, 'problem', `Killed, because it was still running ${timeout} after SIGTERM.`);
-    else print(number, 'note', 'Stopped.');
+    // Without SIGTERM, the exit code is that of the kill, and not the program's own.
+    else if (!this.canDeploy) print(number, 'note', 'Stopped.');
+    else print(number, isCleanStop(exit) ? 'note' : 'problem', describeStop(exit));
     return isKilled ? 'killed' : 'stopped';
   }
 
@@ -296,6 +307,7 @@ export class ServiceRunner {
     const { clock } = site;
     const { name, command, restarts } = this.definition;
     site.markExited(name, number);
+    this.#exits.set(number, exit);
     if (!hasExitedOnItsOwn) return onChange();
     const earlier = this.#outcomes.get(number);
     const outcome = judgeExit({

@@ -3,6 +3,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { performance } from 'node:perf_hooks';
+import type { Readable } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorMessage } from '../../core/error-message.ts';
 import { supportsSigstop } from './cooperative-freeze.ts';
@@ -39,7 +40,7 @@ export function nodeProgramLauncher(options: LauncherOptions = {}): ProgramLaunc
       const family = guardian.createProcessTree();
       try {
         const child = spawnProgram(command, completeEnvironment({ ...command.env, ...family.env }));
-        return new NodeProgram(child, family, lineLengthMax);
+        return new NodeProgram(child, family, lineLengthMax, command.dataBytesMax);
       } catch (error) {
         family.release();
         return unstartedProgram(errorMessage(error));
@@ -70,7 +71,7 @@ function spawnProgram({ command, directory }: ProgramCommand, env: NodeJS.Proces
 
 class NodeProgram implements RunningProgram {
   readonly #child: ChildProcess;
-  readonly #onLine: ((line: string) => void)[] = [];
+  readonly #onLine: ((line: string, stream?: 'stderr') => void)[] = [];
   readonly #onExit: ((exit: ProgramExit) => void)[] = [];
   readonly #processTree: ProgramProcessTree;
   #exit: ProgramExit | null = null;
@@ -78,28 +79,31 @@ class NodeProgram implements RunningProgram {
   /** Set by `shutDown`. It settles when every process has exited, or SIGKILL has been sent. */
   #shutdown: Promise<void> | null = null;
   #wasKilled = false;
+  #hasTooMuchData = false;
   /**
    * True once the program has exited and, except on Windows, its process group has been killed. The group must not be
    * signaled again, because its id may have been reused.
    */
   #isGroupKilled = false;
 
-  constructor(child: ChildProcess, family: ProgramProcessTree, lineLengthMax: number) {
+  constructor(child: ChildProcess, family: ProgramProcessTree, lineLengthMax: number, dataBytesMax?: number) {
     this.#child = child;
     this.#processTree = family;
     if (child.pid !== undefined) family.adopt(child.pid);
     child.once('exit', () => family.recordExit());
-    for (const stream of [child.stdout, child.stderr]) {
-      if (stream === null) continue;
-      readLines(stream, lineLengthMax, (line) => {
-        for (const receive of this.#onLine) receive(line);
-      });
-    }
+    const { stdout, stderr } = child;
+    const emit = (line: string, stream?: 'stderr'): void => {
+      for (const receive of this.#onLine) receive(line, stream);
+    };
+    if (stdout !== null) readLines(stdout, dataBytesMax ?? lineLengthMax, emit);
+    if (stderr !== null)
+      readLines(stderr, Math.min(lineLengthMax, dataBytesMax ?? Infinity), (line) => emit(line, 'stderr'));
+    if (stdout !== null && dataBytesMax !== undefined) this.#limitData(stdout, dataBytesMax);
     const ended = (exit: ProgramExit): void => {
       if (this.#exit !== null) return;
-      this.#exit = exit;
+      this.#exit = this.#hasTooMuchData ? { ...exit, hasTooMuchData: true } : exit;
       family.release();
-      for (const receive of this.#onExit) receive(exit);
+      for (const receive of this.#onExit) receive(this.#exit);
     };
     child.on('error', (error) => ended({ code: null, signal: null, problem: error.message }));
     const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
@@ -107,6 +111,17 @@ class NodeProgram implements RunningProgram {
       'exit',
       (code, signal) => void this.#killRemainingProcesses(closed).then(() => ended({ code, signal, problem: null })),
     );
+  }
+
+  #limitData(stdout: Readable, bytesMax: number): void {
+    let bytes = 0;
+    stdout.on('data', (chunk: string) => {
+      bytes += Buffer.byteLength(chunk);
+      if (bytes <= bytesMax) return;
+      this.#hasTooMuchData = true;
+      this.signal('SIGKILL');
+      stdout.destroy();
+    });
   }
 
   /**
@@ -140,7 +155,7 @@ class NodeProgram implements RunningProgram {
     this.#shutdown ??= shutDownTree({ groupId: pid, listMarked, isCancelled: () => this.#wasKilled });
   }
 
-  onLine(receive: (line: string) => void): void {
+  onLine(receive: (line: string, stream?: 'stderr') => void): void {
     this.#onLine.push(receive);
   }
 

@@ -44,7 +44,7 @@ export async function startDeclaredServices(
     const onTerm = assertDefined(programs[name], name)({ runtime, bootstrap, print: (line) => lines.push(line), exit });
     return {
       pid: runtime.pid,
-      onLine: (receive) => lines.forEach(receive),
+      onLine: (receive) => lines.forEach((line) => receive(line)),
       onExit: (receive) => void ended.promise.then(receive),
       signal: () => (exit(null), true),
       shutDown: () => (onTerm ? void onTerm().then(() => exit(0)) : exit(null)),

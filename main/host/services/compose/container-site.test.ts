@@ -177,7 +177,7 @@ describe('running', () => {
     engine.ignoresTerm.clear();
     await settle(stopped);
     expect(engine.running).toEqual(['shop-db-1']);
-    expect(output().at(-1)).toBe('Stopped.');
+    expect(output().at(-1)).toBe('Stopped with exit code 0.');
   });
 
   test('a container that ignores the stop is killed at its deadline', async () => {

@@ -1,6 +1,10 @@
 <!-- The rows of the selected service that only a service run by Highwater has: its problem, its exit and its address. -->
 <script lang="ts">
-  import { missingAddressNote, type DeclaredService } from '../../../../main/contract/declared-services.ts';
+  import {
+    isCleanStop,
+    missingAddressNote,
+    type DeclaredService,
+  } from '../../../../main/contract/declared-services.ts';
   import { getModel, getPage } from '../../../state/context.ts';
   import { describeExit, findMainGroup, isCrashing } from '../../../state/declared-troubles.ts';
   import { followOddRecord } from '../../../state/odd-record.svelte.ts';
@@ -13,7 +17,7 @@
   const { router } = getPage();
   const model = getModel();
 
-  const { name, state, problem, lastExit, container } = $derived(service);
+  const { name, state, problem, lastExit, lastStop, container } = $derived(service);
   const view = $derived(model.current.facts.declaredServices?.find((each) => each.name === name));
   const hasCrashed = $derived(isCrashing(service, model.current.facts.wallMs));
   const group = $derived(lastExit === null ? undefined : findMainGroup(name, model.current));
@@ -27,6 +31,10 @@
 {#if lastExit !== null}
   <dt>Last exit</dt>
   <dd class={{ degraded: hasCrashed }}>{capitalize(describeExit(lastExit))} at {formatTime(lastExit.wallMs)}</dd>
+{/if}
+{#if lastStop !== undefined && !isCleanStop(lastStop)}
+  <dt>Last stop</dt>
+  <dd class="degraded">{capitalize(describeExit(lastStop))} at {formatTime(lastStop.wallMs)}</dd>
 {/if}
 {#if odd.record !== null && group !== undefined}
   {const { topic, partition, offset, predicate } = $derived(odd.record)}

@@ -1,5 +1,6 @@
 <!-- Confirms a drill of the user's services. It names the services, the duration, and the producers that can lose records. -->
 <script lang="ts">
+  import { describeExternalVariables } from '../../../../main/contract/declared-services.ts';
   import { canLoseRecords, isRestartKind } from '../../../../main/contract/service-drill.ts';
   import { describePlan } from '../../../../main/service-drill/common/headline.ts';
   import { getPage } from '../../../state/context.ts';
@@ -24,8 +25,9 @@
 
   async function start(): Promise<void> {
     const confirmed = plan?.drill.services.filter(canLoseRecords).map(({ name }) => name) ?? [];
+    const external = plan?.external && { allowsExternal: true };
     try {
-      await cluster.bridge.request('serviceDrill.start', { ...scope, confirmed });
+      await cluster.bridge.request('serviceDrill.start', { ...scope, confirmed, ...external });
     } catch (error) {
       // The plan may have changed since it was shown.
       void request.reload();
@@ -93,6 +95,7 @@
       {#if unaccepted.length > 0}
         <p><Button onclick={startServices}>Start all services…</Button></p>
       {/if}
+      {#if plan.external}<FormWarning>{describeExternalVariables(plan.external)}</FormWarning>{/if}
       {#if risk}<FormWarning>{risk}</FormWarning>{/if}
       {#if !plan.drill.kinds.every(isRestartKind)}
         <p class="note">The brokers of this cluster really fail. Each is repaired before the next, or when you stop.</p>

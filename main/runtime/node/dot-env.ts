@@ -1,0 +1,19 @@
+// Reads the variables of a folder's `.env` file.
+
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { errorMessage } from '../../core/error-message.ts';
+import { systemErrorCode } from './disk-errors.ts';
+
+/** Throws if the file exists and cannot be read. */
+export function readDotEnv(directory: string): Readonly<Record<string, string | undefined>> {
+  const path = join(directory, '.env');
+  try {
+    // Python projects keep a virtual environment under this name, and reading a password manager's pipe would block.
+    return statSync(path).isFile() ? parseEnv(new TextDecoder().decode(readFileSync(path))) : {};
+  } catch (error) {
+    if (['ENOENT', 'ENOTDIR'].includes(systemErrorCode(error) ?? '')) return {};
+    throw new Error(`${path} can't be read: ${errorMessage(error)}`, { cause: error });
+  }
+}
