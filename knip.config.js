@@ -32,6 +32,7 @@ export default {
     'tests/campaigns/screenshots/programs/**/*.ts',
     'tests/support/electron-double/host.ts',
     'tests/campaigns/transitions/clients/client.mjs',
+    'tests/campaigns/verdicts/{disturb.ts,programs/*.mjs}',
     '**/*.{test,sweep}.ts',
     ...Object.values(campaigns).map(({ file }) => file),
   ],

@@ -159,6 +159,10 @@ export const campaigns = {
     file: 'tests/campaigns/probe/run-restart-fixes.ts',
     summary: 'the fixes for deploys and crashes against their defects, in five libraries',
   },
+  verdicts: {
+    file: 'tests/campaigns/verdicts/run.ts',
+    summary: 'verdicts of 30 healthy and harmful services in six libraries against their truths',
+  },
   'random-drills': {
     file: 'tests/campaigns/random-drills/run.ts',
     summary: 'verdicts of random drills against a witness',

@@ -82,7 +82,7 @@ export async function buildClientBug(
  * Runs `build` in the directory `<cache>/probe/<name>`, and returns that directory. Skips the build if the files in
  * `sources` are unchanged since the last successful one.
  */
-async function buildOnce(
+export async function buildOnce(
   { cache }: InstallOptions,
   name: string,
   sources: readonly string[],
@@ -113,7 +113,7 @@ async function buildPython(options: InstallOptions): Promise<string> {
   return join(environment, 'bin/python');
 }
 
-async function installPythonPackages(directory: string, pipArguments: readonly string[]): Promise<void> {
+export async function installPythonPackages(directory: string, pipArguments: readonly string[]): Promise<void> {
   await requireCommand('python3', ['-c', 'import venv, ensurepip'], 'apt-get install python3-venv');
   await runCommand('python3', ['-m', 'venv', directory]);
   await runCommand(join(directory, 'bin/pip'), ['install', '--quiet', ...pipArguments]);
@@ -165,11 +165,15 @@ export async function buildRelays(options: InstallOptions) {
   };
 }
 
+function buildClassPath(options: InstallOptions, name: string): Promise<string> {
+  return compileMavenProject(options, name, source(name));
+}
+
 /** Compiles a Maven project, and returns its class path. */
-async function buildClassPath(options: InstallOptions, name: string): Promise<string> {
-  const built = await buildOnce(options, name, [source(name)], async (directory) => {
+export async function compileMavenProject(options: InstallOptions, name: string, project: string): Promise<string> {
+  const built = await buildOnce(options, name, [project], async (directory) => {
     await requireCommand('mvn', ['--version'], 'apt-get install maven');
-    cpSync(source(name), directory, { recursive: true });
+    cpSync(project, directory, { recursive: true });
     await runCommand('mvn', ['--quiet', '--batch-mode', 'compile', 'dependency:copy-dependencies'], directory);
   });
   return `${join(built, 'target/classes')}:${join(built, 'target/dependency/*')}`;
