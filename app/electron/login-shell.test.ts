@@ -9,6 +9,7 @@ test('the login shell is needed only on macOS and Linux, and only outside a term
   expect(needsLoginShell('darwin', {})).toBe(true);
   expect(needsLoginShell('linux', { TERM: 'dumb' })).toBe(true);
   expect(needsLoginShell('darwin', { TERM: 'xterm-256color' })).toBe(false);
+  expect(needsLoginShell('linux', { npm_lifecycle_event: 'start' })).toBe(false);
   expect(needsLoginShell('win32', {})).toBe(false);
 });
 
@@ -30,6 +31,15 @@ describe.skipIf(process.platform === 'win32')('readLoginShellEnvironment', () =>
     expect(variables['PATH']).toMatch(/^\/opt\/tools\/bin:/);
     expect(variables['SECRET']).toBe('a="b" ü\nsecond line');
     expect(Object.keys(variables).filter((name) => /^(ELECTRON|HIGHWATER|PWD)/.test(name))).toEqual([]);
+  });
+
+  test('keeps a virtual environment in front of a PATH that the profile resets', async () => {
+    writeFileSync(join(home, '.profile'), 'export PATH=/opt/tools/bin:/usr/bin:/bin');
+    const { PATH } = await readLoginShellEnvironment(
+      { HOME: home, SHELL: '/bin/sh', PATH: '/venv/bin:/usr/bin:/sbin' },
+      50_000,
+    );
+    expect(PATH).toBe('/venv/bin:/opt/tools/bin:/usr/bin:/bin');
   });
 
   test('returns the variables of Node.js without applying them to the app’s executable', async () => {

@@ -5,7 +5,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { userInfo } from 'node:os';
-import { basename } from 'node:path';
+import { basename, delimiter } from 'node:path';
 import * as v from 'valibot';
 import { errorMessage } from '../../main/core/error-message.ts';
 import { spawnCommand } from '../../main/runtime/node/spawn-command.ts';
@@ -33,11 +33,21 @@ const environmentSchema = v.record(v.string(), v.string());
 
 /**
  * Whether the app must read the login shell's environment. This is unnecessary on Windows, where every program inherits
- * the user's variables. It is also skipped when the app was started from a terminal, whose variables must not be
+ * the user's variables. It is also skipped when the app was started from a terminal or by `npm start`, whose variables must not be
  * overwritten.
  */
 export function needsLoginShell(platform: NodeJS.Platform, env: NodeJS.ProcessEnv): boolean {
-  return platform !== 'win32' && ['', 'dumb'].includes(env['TERM'] ?? '');
+  return platform !== 'win32' && ['', 'dumb'].includes(env['TERM'] ?? '') && env['npm_lifecycle_event'] !== 'start';
+}
+
+/**
+ * A login shell resets the PATH. The folders that lead the inherited one, such as a virtual environment or a version of
+ * nvm, were chosen for this start by an editor or a terminal without TERM, so they stay in front.
+ */
+function keepLeadingFolders(inheritedPath: string, loginPath: string): string {
+  const [inherited, login] = [inheritedPath.split(delimiter), loginPath.split(delimiter)];
+  const firstKnown = inherited.findIndex((folder) => login.includes(folder));
+  return [...inherited.slice(0, Math.max(0, firstKnown)), ...login].join(delimiter);
 }
 
 /**
@@ -50,6 +60,7 @@ export async function readLoginShellEnvironment(
   const shell = env['SHELL'] || userInfo().shell || '/bin/sh';
   const json = await printEnvironment(shell, env, timeoutMs);
   const variables = v.parse(environmentSchema, JSON.parse(json));
+  variables['PATH'] &&= keepLeadingFolders(env['PATH'] ?? '', variables['PATH']);
   const kept = Object.entries(variables).filter(
     ([name]) => !ignoredVariables.test(name) && !removedVariables.includes(name),
   );
