@@ -72,7 +72,7 @@ test.each([
   ['retention.ms: ', '- retention.ms=', 'line 7: topics.orders.configs: must be a map'],
   ['topics:', 'services: { kafka: { image: apache/kafka } }\ntopics:', /line 3: .* compose file; .* init --from/],
   ['topics:', 'services: [npm start]\ntopics:', 'line 3: services: must be a map'],
-  ['topics:', 'services: { a: { command: x, env: [A=1] } }\ntopics:', 'line 3: services.a.env: must be a map'],
+  ['topics:', 'services: { a: { command: x, env: A=1 } }\ntopics:', 'line 3: services.a.env: must be a map'],
   ['topics:', 'services: { a: { command: " " } }\ntopics:', 'line 3: services.a.command: must name a program'],
   ['topics:', 'services: { a: { command: x, stopTimeout: 30 } }\ntopics:', /line 3: .* needs a unit, as in 30s/],
   ['topics:', 'services: { a: { instances: 2 } }\ntopics:', 'line 3: services.a: needs either command or compose'],

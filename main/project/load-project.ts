@@ -23,6 +23,7 @@ import {
   type ProjectFileAcl,
   type ProjectFileTopic,
 } from './project-file.ts';
+import type { LookUpVariable } from './expand-variables.ts';
 import { loadServices, usesRegistry } from './load-services.ts';
 import { listTopicPaths } from './project-paths.ts';
 import type { Project, ProjectTopicSchema, ProjectTopic } from './project.ts';
@@ -35,6 +36,8 @@ export type ProjectSource = {
   readonly read: (path: string) => Uint8Array;
   /** Reads a seed when it is needed. The default is `read`. */
   readonly readAgain?: ((path: string) => Promise<Uint8Array>) | undefined;
+  /** Gives the value of `${NAME}` in the variables of services. Without it, they are not expanded. */
+  readonly lookUpVariable?: LookUpVariable;
 };
 
 type LoadContext = Pick<ProjectSource, 'read' | 'readAgain'> & {
@@ -46,7 +49,7 @@ export const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.Standard
 const schemaKinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
 
 /** Throws ProjectFileError, which lists the problems found. */
-export function loadProject({ where, text, read, readAgain }: ProjectSource): Project {
+export function loadProject({ where, text, read, readAgain, lookUpVariable }: ProjectSource): Project {
   const { file, lineOf } = parseProjectFile(text, where);
   const problems: FileProblem[] = [];
   const warnings: string[] = [];
@@ -58,7 +61,7 @@ export function loadProject({ where, text, read, readAgain }: ProjectSource): Pr
     problem: (path, message) => void problems.push({ line: lineOf(path), path, message }),
     warning: (path, message) => void warnings.push(locate(path, message)),
   };
-  const services = loadServices(file, context.problem);
+  const services = loadServices(file, context, lookUpVariable);
   const cluster = loadCluster(file, services.some(usesRegistry), context);
   const topics = Object.entries(file.topics ?? {}).map(([name, topic]) => {
     checkReplicas(name, topic ?? {}, cluster, context);

@@ -2,14 +2,19 @@
 
 import { errorMessage } from '../core/error-message.ts';
 import { parseDurationMs } from '../drills/file-format/drill-values.ts';
-import { stringifyConfigValues } from '../drills/planning/planning.ts';
 import { usesRegistryPlaceholder } from '../drills/program-under-test/placeholders.ts';
 import { compileValueExpression } from '../records/io/filter-expression.ts';
 import type { YamlPath } from '../serde/yaml/yaml-documents.ts';
+import type { LookUpVariable } from './expand-variables.ts';
+import { listWrittenVariables, loadServiceEnv } from './load-service-env.ts';
+import { findMisspelledPlaceholder } from './misspelled-placeholders.ts';
 import type { ProjectFile } from './project-file.ts';
 import type { CommandService, ProjectService } from './project.ts';
 
 const defaultStopTimeout = '30s';
+const stopTimeoutHoursMax = 24;
+
+type Report = (path: YamlPath, message: string) => void;
 
 type FileService = NonNullable<ProjectFile['services']>[string];
 
@@ -22,6 +27,7 @@ function loadCheck({ check, match }: FileService, problem: (key: string, message
     if (match !== undefined) problem('match', 'needs a check command, which prints the ids');
     return command;
   }
+  if (typeof command === 'string' && command.toLowerCase() === 'none') problem('check', 'write none in lower case');
   if ([command].flat()[0] === '') problem('check', 'must name a program, or be none');
   try {
     compileValueExpression(match ?? 'key');
@@ -47,22 +53,49 @@ function loadProgram(name: string, file: ProjectFile, problem: (path: YamlPath, 
   return { compose: { service: compose, files: [file.compose ?? []].flat() } };
 }
 
-export function loadServices(file: ProjectFile, problem: (path: YamlPath, message: string) => void): ProjectService[] {
+function loadStopTimeoutMs(
+  { stopTimeout = defaultStopTimeout }: FileService,
+  problem: (message: string) => void,
+): number {
+  // A number would count as milliseconds, and so `stopTimeout: 30` would kill the service at once.
+  if (typeof stopTimeout === 'number' && stopTimeout !== 0) problem(`needs a unit, as in ${stopTimeout}s`);
+  const parts = String(stopTimeout).split(/(?<=[a-z])(?=\d)/);
+  const totalMs = parts.reduce((sum, part) => sum + parseDurationMs(part), 0);
+  if (totalMs > stopTimeoutHoursMax * 3_600_000) problem(`must be at most ${stopTimeoutHoursMax}h`);
+  return totalMs;
+}
+
+function checkPlaceholders({ command, check, env }: FileService, problem: Report): void {
+  const inspect = (path: YamlPath, words: unknown): void => {
+    const message = findMisspelledPlaceholder([words].flat().join(' '));
+    if (message !== null) problem(path, message);
+  };
+  for (const [key, words] of Object.entries({ command, check })) inspect([key], words);
+  for (const { key, value } of listWrittenVariables(env)) inspect(['env', key], value);
+}
+
+export function loadServices(
+  file: ProjectFile,
+  { problem, warning }: Record<'problem' | 'warning', Report>,
+  lookUp?: LookUpVariable,
+): ProjectService[] {
   return Object.entries(file.services ?? {}).map(([name, service]) => {
     const program = loadProgram(name, file, (path, message) => problem(['services', name, ...path], message));
-    // A number would count as milliseconds, and so `stopTimeout: 30` would kill the service at once.
-    if (typeof service.stopTimeout === 'number' && service.stopTimeout !== 0)
-      problem(['services', name, 'stopTimeout'], `needs a unit, as in ${service.stopTimeout}s`);
+    checkPlaceholders(service, (path, message) => problem(['services', name, ...path], message));
     const check = loadCheck(service, (key, message) => problem(['services', name, key], message));
     return {
       name,
       ...program,
       directory: service.directory ?? '.',
-      env: stringifyConfigValues(service.env ?? {}),
+      ...loadServiceEnv(service.env, {
+        lookUp,
+        problem: (key, message) => problem(['services', name, 'env', key], message),
+        warning: (key, message) => warning(['services', name, 'env', key], message),
+      }),
       instances: service.instances ?? 1,
       isTraffic: service.traffic ?? false,
       restarts: service.restarts ?? true,
-      stopTimeoutMs: parseDurationMs(service.stopTimeout ?? defaultStopTimeout),
+      stopTimeoutMs: loadStopTimeoutMs(service, (message) => problem(['services', name, 'stopTimeout'], message)),
       ...(check && { check }),
     };
   });

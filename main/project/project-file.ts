@@ -13,7 +13,6 @@ import { brokersMax, logDirsMax } from '../cluster/supervisor/topology.ts';
 import {
   configsSchema,
   drillIdentifierSchema,
-  durationSchema,
   positiveIntegerSchema,
   scalarOrObjectSchema,
 } from '../drills/file-format/drill-values.ts';
@@ -22,6 +21,7 @@ import { keyDistributions } from '../serde/generator/key-skews.ts';
 import { InvalidFileError, parseYamlFile, type ParsedYamlFile } from '../serde/yaml/yaml-file.ts';
 import type { FileProblem } from '../core/text/file-problems.ts';
 import { checkProjectFileStructure } from './project-shape.ts';
+import { restoreWrittenText } from './written-text.ts';
 
 /** An optional setting, with the description that code editors show through the generated JSON Schema. */
 const setting = <Schema extends v.GenericSchema>(schema: Schema, description: string) =>
@@ -153,6 +153,28 @@ const composeServiceName = v.pipe(
 );
 const word = v.union([v.string(), v.number(), v.boolean()]);
 
+const variableMap = v.record(
+  v.pipe(v.string(), v.regex(/^[^=\s]+$/, 'the name of a variable has no "=" and no space')),
+  v.nullable(word),
+);
+// Unlike that of `regex`, the message of `check` does not quote the entry, which can hold a password.
+const variableList = v.array(
+  v.pipe(
+    v.string(),
+    v.check((entry) => /^[^=\s]+(?:=|$)/.test(entry), 'an entry has the form NAME=value'),
+  ),
+);
+/** A plain union would accept an invalid list as a map with the keys 0, 1 and so on. */
+const variables: v.UnionSchema<[typeof variableMap, typeof variableList], undefined> = {
+  ...v.union([variableMap, variableList]),
+  '~run': (dataset, config) => (Array.isArray(dataset.value) ? variableList : variableMap)['~run'](dataset, config),
+};
+const durationProblem = 'expected a duration like 250ms, 10s or 1m30s';
+const duration = v.union(
+  [v.pipe(v.string(), v.regex(/^(\d+(\.\d+)?(ms|s|m|h))+$/, durationProblem)), v.pipe(v.number(), v.minValue(0))],
+  durationProblem,
+);
+
 const service = v.strictObject({
   command: setting(
     scalarOrObjectSchema(text, v.pipe(v.array(word), v.minLength(1))),
@@ -161,13 +183,13 @@ const service = v.strictObject({
   compose: setting(composeServiceName, 'The name of a service in the Compose files. Use it instead of command.'),
   directory: setting(text, "The working directory, relative to this file. Default: this file's folder."),
   env: setting(
-    v.record(v.pipe(v.string(), v.regex(/^[^=\s]+$/, 'the name of a variable has no "=" and no space')), word),
-    'Environment variables. Their values can have placeholders.',
+    variables,
+    'Environment variables, as a map or a list of NAME=value. A value can have placeholders, ${NAME} and ${NAME:-default}.',
   ),
   instances: setting(integer(1, instancesMax), 'The number of processes or containers to run. Default: 1.'),
   traffic: setting(v.boolean(), 'Runs the service only during a drill or on request. It is never judged.'),
   restarts: setting(v.boolean(), 'Whether it is started again after it exits with an error. Default: true.'),
-  stopTimeout: setting(durationSchema, 'The time between SIGTERM and SIGKILL, such as 10s. Default: 30s.'),
+  stopTimeout: setting(duration, 'The time between SIGTERM and SIGKILL, such as 1m30s. Default: 30s.'),
   check: setting(
     scalarOrObjectSchema(text, v.pipe(v.array(word), v.minLength(1))),
     'A command that prints one id for each result outside Kafka, or none to leave the results unchecked in a drill.',
@@ -196,6 +218,7 @@ export const projectSchema = v.pipe(
     acls: setting(v.nullable(v.array(acl)), "Access control entries. Turns on Kafka's authorizer."),
   }),
   v.title('Highwater project'),
+  v.metadata({ patternProperties: { '^x-': {} } }),
 );
 
 export type ProjectFile = v.InferOutput<typeof projectSchema>;
@@ -219,6 +242,7 @@ export function parseProjectFile(source: string, sourceName: string): ParsedYaml
     subject: 'a project',
     charactersMax: maxProjectFileLength,
     toError: (problems) => new ProjectFileError(sourceName, problems),
+    readValue: restoreWrittenText,
     checkShape: checkProjectFileStructure,
   });
 }

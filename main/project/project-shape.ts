@@ -8,6 +8,20 @@ type ShapeProblem = { readonly path: YamlPath; readonly message: string };
 const entriesOf = (value: unknown): Map<string, unknown> =>
   new Map(typeof value === 'object' && value !== null ? Object.entries(value) : []);
 
+/** YAML reads `{bootstrap}` without quotes as a map with one empty entry. `env: { NAME }` is such a map on purpose. */
+function findUnquotedPlaceholders(service: ReadonlyMap<string, unknown>, parent: YamlPath): ShapeProblem[] {
+  const inspect = (value: unknown, path: YamlPath): ShapeProblem[] => {
+    const [first, second] = entriesOf(value);
+    if (Array.isArray(value) || first?.[1] !== null || second !== undefined) return [];
+    return [{ path, message: `a placeholder must be in quotes, as in '{${first[0]}}'` }];
+  };
+  return [...service].flatMap(([key, value]) => {
+    const path = [...parent, key];
+    if (Array.isArray(value)) return value.flatMap((word: unknown, index) => inspect(word, [...path, index]));
+    return key === 'env' ? [...entriesOf(value)].flatMap(([name, each]) => inspect(each, [...path, name])) : [];
+  });
+}
+
 export function checkProjectFileStructure(value: unknown): ShapeProblem[] {
   const file = entriesOf(value);
   const convert = 'convert it with: highwater init --from FILE';
@@ -30,7 +44,7 @@ export function checkProjectFileStructure(value: unknown): ShapeProblem[] {
       ...requireMap(['topics', name, 'configs'], entriesOf(topic).get('configs'), 'cleanup.policy: compact'),
     ]),
     ...requireMap(['services'], file.get('services'), 'orders: { command: npm start }'),
-    ...services.flatMap(([name, service]) => requireMap(['services', name, 'env'], service.get('env'), 'LEVEL: debug')),
+    ...services.flatMap(([name, service]) => findUnquotedPlaceholders(service, ['services', name])),
     ...requireMap(['presets'], file.get('presets'), 'checkout: { acks: all }'),
     ...requireMap(['users'], file.get('users'), 'alice: alice-secret'),
   ];

@@ -46,6 +46,8 @@ type ServiceSettings = {
   /** It is absolute if the project was read from disk. */
   readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
+  /** The entries of `env` whose values come from the shell or `.env`, as they are written. Show these instead. */
+  readonly inheritedEnv?: Readonly<Record<string, string>>;
   readonly instances: number;
   readonly isTraffic: boolean;
   readonly restarts: boolean;

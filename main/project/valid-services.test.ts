@@ -19,6 +19,11 @@ test('the invalid entries of other services are left out', async () => {
   expect(await read(services, 'a')).toMatchObject({ services: [{ name: 'a' }], invalidNames: ['b', 'c'] });
 });
 
+test('the remaining services keep the text of their values', async () => {
+  const text = `topics:\n  orders:\n${services}  d: { <<: { command: [d, 123e4567] }, env: { A: 0123, B: '' } }\n`;
+  expect((await read(text, 'd'))?.services[1]).toMatchObject({ command: ['d', '123e4567'], env: { A: '0123', B: '' } });
+});
+
 test('a problem in the wanted service or outside the services is not ignored', async () => {
   expect(await read(services, 'c')).toBeNull();
   expect(await read(`${services}topicz: {}\n`, 'a')).toBeNull();

@@ -1,6 +1,6 @@
 // Reads the services of a project file in which only the entries of other services are invalid.
 
-import { parseDocument } from 'yaml';
+import { parseDocument, visit } from 'yaml';
 import { ProjectFileError } from './project-file.ts';
 import type { ProjectService } from './project.ts';
 import { readProjectWithoutBlocking } from './read-project.ts';
@@ -27,7 +27,13 @@ export async function readValidServices(
   if (found === null || found.some((name) => wanted.includes(name) || omitted.includes(name))) return null;
   const invalidNames = [...omitted, ...found];
   const omit = (text: string): string => {
-    const document = parseDocument(text);
+    // This schema reads every scalar as text, so that a value such as 0123 is written back as it was.
+    const document = parseDocument(text, { schema: 'failsafe' });
+    visit(document, {
+      Scalar(_, node) {
+        if (node.type === 'PLAIN' && !node.value) node.value = 'null';
+      },
+    });
     for (const name of invalidNames) document.deleteIn(['services', name]);
     return document.toString({ lineWidth: 0 });
   };

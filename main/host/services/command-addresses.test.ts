@@ -1,8 +1,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
+import { assertDefined } from '../../core/assert.ts';
+import { readProject } from '../../project/read-project.ts';
+import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import { findCommandAddresses } from './command-addresses.ts';
+import { ServiceConsent } from './service-consent.ts';
 
 function setUp(shell: Record<string, string>) {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-addresses-'));
@@ -29,6 +34,18 @@ test('a .env file counts, unless the shell overrides it or it names a container'
   const lines = ['DB_HOST=db.example', 'BROKERS=kafka:9092', 'OWN=localhost:19092', 'STORE="redis://a.example"'];
   writeFileSync(dotEnv, lines.map((line) => `export SHOP_${line}\r\n`).join(''));
   expect(find()).toEqual(['SHOP_STORE']);
+});
+
+test('a value that the project file takes from .env counts as inherited, and no question shows it', () => {
+  const { dotEnv } = setUp({});
+  const { disk } = nodeRuntime();
+  const file = join(dirname(dotEnv), 'highwater.yaml');
+  writeFileSync(dotEnv, 'SHOP_PLACE=secret.example');
+  writeFileSync(file, "services: { a: { command: a, env: { SHOP_DB_HOST: '${SHOP_PLACE}' } } }");
+  const service = assertDefined(readProject(disk, file).services[0], 'a service');
+  expect(findCommandAddresses(service, [])).toContainEqual({ variable: 'SHOP_DB_HOST', kind: 'database' });
+  const question = new ServiceConsent(new ClusterDirectory(dirname(file), disk), disk).ask([service]);
+  expect(question?.risks).toEqual([expect.stringContaining('SHOP_DB_HOST="${SHOP_PLACE}"')]);
 });
 
 test('a folder named .env is ignored', () => {

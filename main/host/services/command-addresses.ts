@@ -19,15 +19,19 @@ const omit = (variables: Variables, isOmitted: (name: string, value: string | un
 
 /** `ownPorts` are those of the cluster's brokers. */
 export function findCommandAddresses(
-  { env, directory }: Pick<CommandService, 'env' | 'directory'>,
+  { env, inheritedEnv = {}, directory }: Pick<CommandService, 'env' | 'inheritedEnv' | 'directory'>,
   ownPorts: readonly number[],
 ): InheritedAddress[] {
   const chosen = addAddressVariables(env, { bootstrap: '{bootstrap}' });
   // Libraries such as dotenv load this file, and let the process's own variables win.
   const ofFile = omit(readDotEnv(directory), (_, value) => isForContainers(value));
   const inherited = omit({ ...ofFile, ...listInheritedVariables() }, (name) => Object.hasOwn(chosen, name));
-  return findInheritedAddresses(inherited, {
-    isOwnBroker: ({ port }, isLocal) => isLocal && ownPorts.includes(port),
-    localHosts: new Set(listOwnHosts()),
-  });
+  const expanded = omit(env, (name) => !Object.hasOwn(inheritedEnv, name));
+  return findInheritedAddresses(
+    { ...inherited, ...expanded },
+    {
+      isOwnBroker: ({ port }, isLocal) => isLocal && ownPorts.includes(port),
+      localHosts: new Set(listOwnHosts()),
+    },
+  );
 }

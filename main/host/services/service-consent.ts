@@ -93,7 +93,9 @@ function describeComposeFiles(services: readonly ProjectService[]): string[] {
 }
 
 function describeService(service: ProjectService): string {
-  const variables = Object.entries(service.env).map(([name, value]) => `${name}=${quote(value)}`);
+  const variables = Object.entries({ ...service.env, ...service.inheritedEnv }).map(
+    ([name, value]) => `${name}=${quote(value)}`,
+  );
   const rest = variables.length === 0 ? '' : `, with ${variables.join(' ')}`;
   const checks = listChecks(service).map((each) => `, and a drill checks it with “${formatCommand(each)}”`);
   const place = service.compose === undefined ? ` in ${service.directory}` : '';

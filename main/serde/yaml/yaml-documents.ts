@@ -28,6 +28,11 @@ export type YamlDocument = {
   tagOf(path: YamlPath): string | undefined;
 };
 
+export type ParsedYamlDocument = YamlDocument & {
+  /** Returns a scalar as it is written, such as `1.10` for the number 1.1. */
+  sourceOf(path: YamlPath): string | undefined;
+};
+
 /** Limits the expansion of aliases, which can make a small file arbitrarily large. */
 const aliasCharactersMax = 4 * 1024 * 1024;
 const aliasGrowthMax = 128;
@@ -37,7 +42,7 @@ const tabProblem = 'there is a tab in the indentation: YAML allows only spaces';
 export function parseYamlDocuments(
   source: string,
   toError: (problems: readonly FileProblem[]) => Error,
-): YamlDocument[] {
+): ParsedYamlDocument[] {
   // Converts exceptions of the YAML library with `toError`. The library throws on unresolved aliases and deep nesting.
   const attempt = <Result>(read: () => Result): Result => {
     try {
@@ -79,6 +84,7 @@ export function parseYamlDocuments(
       }),
       lineOf: (path: YamlPath) => lines.linePos(offsetOf(document.contents, path) ?? 0).line,
       tagOf: (path: YamlPath) => findNode(document.contents, path)?.tag,
+      sourceOf: (path: YamlPath) => [findNode(document.contents, path)].find(isScalar)?.source,
     }))
     .filter(({ value }) => value !== null);
 }
@@ -92,7 +98,10 @@ function syntaxText({ code, message }: Document['errors'][number], lines: readon
   if (lines.some((line) => /^ *\t/.test(line))) return tabProblem;
   if (lines.some((line) => line.includes('\u00a0')))
     return 'there is a no-break space: replace it with a regular space';
-  return message;
+  const [, braces] = /(\$\{\w[^{}]*\}|\{\w+\})/.exec((lines[0] ?? '').replaceAll(/'[^']*'|"[^"]*"/g, '')) ?? [];
+  if (braces === undefined) return message;
+  // A default value can be a password.
+  return `text with braces, such as ${braces.startsWith('$') ? '${NAME}' : braces}, must be in quotes here`;
 }
 
 /** Strips a Markdown code fence and converts CR line endings, without changing line numbers. */
@@ -145,10 +154,11 @@ function pairsByKey(map: YAMLMap): ReadonlyMap<string | number, Pair> {
 /** The key under which `pairsByKey` lists a merge key (`<<`). */
 const mergeKey = String(Symbol('<<'));
 
-/** Returns the node at a path of map keys. It follows merge keys, whose value is a map or a list of maps. */
+/** Returns the node at a path. It follows merge keys, whose value is a map or a list of maps. */
 function findNode(node: unknown, path: YamlPath): Node | undefined {
   const [key, ...rest] = path;
   if (key === undefined) return isNode(node) ? node : undefined;
+  if (isSeq(node) && typeof key === 'number') return findNode(node.items[key], rest);
   if (!isMap(node)) return undefined;
   const pair = pairsByKey(node).get(key);
   if (pair !== undefined) return findNode(pair.value, rest);

@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import { findClosestName, suggestName } from '../../core/text/closest-name.ts';
 import { formatFileProblem, type FileProblem } from '../../core/text/file-problems.ts';
-import { parseYamlDocuments, type YamlPath } from './yaml-documents.ts';
+import { parseYamlDocuments, type ParsedYamlDocument, type YamlPath } from './yaml-documents.ts';
 
 const problemsShownMax = 20;
 
@@ -37,6 +37,8 @@ export type YamlFormat<Output> = {
   /** The maximum length of the file, which bounds parsing time. */
   readonly charactersMax: number;
   readonly toError: (problems: readonly FileProblem[]) => Error;
+  /** Returns the value to validate. By default, that is the document's own. */
+  readonly readValue?: (document: ParsedYamlDocument) => unknown;
   /**
    * An optional check that runs before schema validation. Use it for structural mistakes that would get a misleading
    * error message from the schema.
@@ -62,7 +64,7 @@ export function parseYamlFile<Output>(source: string, format: YamlFormat<Output>
   if (second !== undefined)
     throw toError([{ line: second.lineOf([]), path: [], message: 'the file must have only one YAML document' }]);
   const lineOf = (path: YamlPath) => document?.lineOf(path) ?? 1;
-  const value = document?.value ?? null;
+  const value = document === undefined ? null : (format.readValue?.(document) ?? document.value);
   const shapeProblems = format.checkShape?.(value) ?? [];
   if (shapeProblems.length > 0) {
     throw toError(shapeProblems.map(({ path, message }) => ({ line: lineOf(path), path, message })));
