@@ -36,11 +36,22 @@ test('spares the orphans of the process group if they may belong to another job'
   expect(selectLeftovers(processes, 'MARK=1.', null)).toEqual([30, 31]);
 });
 
+const withSharedDaemon = [
+  ...processes,
+  listed(60, 20, 60, 'java org.gradle.launcher.daemon.bootstrap.GradleDaemon MARK=1.'),
+  listed(61, 60, 60, 'java OtherBuild PATH=/bin'),
+  listed(62, 60, 60, 'java Service MARK=1.'),
+];
+
+test('spares a build daemon and its other work', () => {
+  expect(selectLeftovers(withSharedDaemon, 'MARK=1.', sharing)).toEqual([20, 21, 30, 31, 62]);
+});
+
 test.skipIf(process.platform === 'win32')('the watchdog kills the shells below the program on macOS', () => {
-  const table = processes.map(({ pid, parent, line }) => `  ${pid}  ${parent} ${line}`).join('\n');
+  const table = withSharedDaemon.map(({ pid, parent, line }) => `  ${pid}  ${parent} ${line}`).join('\n');
   // `ps` and `kill` are replaced by shell functions, so no process is signaled.
   const doubles = `ps() { echo '${table}'; }\nrecord_kill() { echo "$3"; }`;
   const script = doubles + posixGuardian.replaceAll('/proc/', '/no-proc/').replaceAll('kill -s', 'record_kill -s');
   const output = execFileSync('/bin/sh', ['-c', script, 'guardian', 'MARK'], { input: '20\n', encoding: 'utf8' });
-  expect(output.match(/\d+/g)?.sort()).toEqual(['20', '21', '30', '31']);
+  expect(output.match(/\d+/g)?.sort()).toEqual(['20', '21', '30', '31', '62']);
 });

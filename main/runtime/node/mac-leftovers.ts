@@ -1,6 +1,7 @@
 // Finds the processes that a program has left behind on macOS. System Integrity Protection hides the environment of
 // system programs such as /bin/sh and /bin/sleep, so the marker variable alone would miss them.
 
+import { isBuildDaemon } from './build-daemons.ts';
 import { readCommandOutputSync } from './spawn-command.ts';
 import { locateSystemTool } from './system-tools.ts';
 
@@ -25,7 +26,7 @@ export function listProcessesWithPs(): readonly ListedProcess[] {
 }
 
 /**
- * Returns the processes that have `marker`, and their descendants.
+ * Returns the processes that have `marker`, and their descendants. The search ends at a build daemon.
  *
  * `sharing` is set if the program runs in the process group of Highwater (`pid`). The group's orphans that are not
  * `older` than the program then count too, unless another job runs in the group, because they could belong to that job.
@@ -40,8 +41,13 @@ export function selectLeftovers(
     const found = pid > 1 ? byPid.get(pid) : undefined;
     return found === undefined ? [] : [found, ...withAncestors(found.parent)];
   };
+  const withOwners = (pid: number): ListedProcess[] => {
+    const ancestors = withAncestors(pid);
+    const daemon = ancestors.findIndex(({ line }) => isBuildDaemon(line));
+    return daemon === -1 ? ancestors : ancestors.slice(0, daemon);
+  };
   const listTreesOf = (isRoot: (each: ListedProcess) => boolean): number[] =>
-    [...byPid.keys()].filter((pid) => withAncestors(pid).some(isRoot));
+    [...byPid.keys()].filter((pid) => withOwners(pid).some(isRoot));
   const isMarked = ({ line }: ListedProcess): boolean => line.includes(marker);
   if (sharing === null) return listTreesOf(isMarked);
   const callers = withAncestors(sharing.pid);

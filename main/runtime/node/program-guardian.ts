@@ -10,6 +10,7 @@ import type { ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
+import { buildDaemonPattern, isBuildDaemon } from './build-daemons.ts';
 import { listProcessesWithPs, selectLeftovers } from './mac-leftovers.ts';
 import { spawnCommand } from './spawn-command.ts';
 import { locateSystemTool } from './system-tools.ts';
@@ -21,6 +22,7 @@ import { locateSystemTool } from './system-tools.ts';
  * line. If that line is empty, the script just exits. Otherwise it kills the listed groups, and every process that has
  * the environment variable named by `$1`. The variable identifies descendants that have left their process group.
  * macOS hides the variable of its own shells, so there the script first lists the descendants by their parent pids.
+ * It spares build daemons and their other work.
  */
 export const posixGuardian = `
 trap '' HUP INT TERM
@@ -28,10 +30,11 @@ while read -r line; do groups=$line; done
 [ -n "$groups" ] || exit 0
 [ -r /proc/self/environ ] || marked=$(ps -axEww -o pid=,ppid=,command= | awk -v name="$1" -v roots=" $groups " '
   /^ *[0-9]+ +[0-9]+ / { parent[$1] = $2; if (index($0, name "=") || index(roots, " " $1 " ")) own[$1] = 1 }
+  /^ *[0-9]+ +[0-9]+ .*(${buildDaemonPattern})/ { delete parent[$1] }
   END { for (pid in parent) for (p = pid; p + 0 > 1 && (p in parent); p = parent[p]) if (p in own) { print pid; break } }')
 for group in $groups; do kill -s KILL -- "-$group" "$group"; done
 [ -r /proc/self/environ ] && marked=$(grep -ls "$1=" /proc/[0-9]*/environ | cut -d/ -f3)
-for pid in $marked; do kill -s KILL "$pid"; done`;
+for pid in $marked; do grep -aqsE '${buildDaemonPattern}' "/proc/$pid/cmdline" || kill -s KILL "$pid"; done`;
 
 /**
  * The PowerShell script of the watchdog process. Windows has no process groups, so the script finds descendants by
@@ -219,12 +222,15 @@ function listLinuxProcesses(): readonly string[] {
 
 /**
  * Returns the pids of the Linux processes whose environment contains `marker`. The pids in `older` are skipped,
- * because those processes existed before the program started.
+ * because those processes existed before the program started. So are build daemons.
  */
 function findMarked(marker: string, older: ReadonlySet<string>): readonly number[] {
   const isMarked = (pid: string): boolean => {
     try {
-      return readFileSync(`/proc/${pid}/environ`).includes(marker);
+      return (
+        readFileSync(`/proc/${pid}/environ`).includes(marker) &&
+        !isBuildDaemon(readFileSync(`/proc/${pid}/cmdline`, 'utf8'))
+      );
     } catch {
       // The process has exited or belongs to another user.
       return false;

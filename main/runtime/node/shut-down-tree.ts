@@ -2,6 +2,7 @@
 
 import { performance } from 'node:perf_hooks';
 import { setTimeout as pause } from 'node:timers/promises';
+import { isBuildDaemon } from './build-daemons.ts';
 import { listProcessesWithPs } from './mac-leftovers.ts';
 import { isProcessRunning, listProcEntries, lookUpProcess, readProcessStartTicks } from './process-table.ts';
 import { signalProcess } from './program-guardian.ts';
@@ -49,14 +50,24 @@ export async function shutDownTree(tree: Tree): Promise<void> {
   }
 }
 
-/** Lists the members of the group, the marked processes, and the descendants of both. */
+/**
+ * Lists the members of the group, the marked processes, and the descendants of both. A build daemon is left out with its
+ * other work, and its marked children count as children of the client that started it.
+ */
 function listTree({ groupId, listMarked }: Tree): TreeProcess[] {
   const all = listProcEntries() ?? listProcessesWithPs();
   const marked = new Set(listMarked());
   const members = new Set(all.filter(({ pid, group }) => group === groupId || marked.has(pid)).map(({ pid }) => pid));
-  for (const member of members) for (const { pid, parent } of all) if (parent === member) members.add(pid);
-  return [...members].flatMap((pid) => {
-    const entry = isProcessRunning(pid) ? lookUpProcess(pid) : null;
-    return entry === null ? [] : [{ pid, ...entry }];
-  });
+  const listed: TreeProcess[] = [];
+  const clientsOfDaemons = new Map<number, number>();
+  for (const member of members) {
+    const entry = isProcessRunning(member) ? lookUpProcess(member) : null;
+    if (entry !== null && isBuildDaemon(entry.commandLine)) {
+      clientsOfDaemons.set(member, entry.parent);
+      continue;
+    }
+    if (entry !== null) listed.push({ pid: member, ...entry });
+    for (const { pid, parent } of all) if (parent === member) members.add(pid);
+  }
+  return listed.map((each) => ({ ...each, parent: clientsOfDaemons.get(each.parent) ?? each.parent }));
 }
