@@ -2,11 +2,9 @@
 
 import { isCleanStop, type DeclaredService, type ServiceOutputLine } from '../../../main/contract/declared-services.ts';
 import { plural } from '../../../main/core/text/format.ts';
+import { unreadBytesMax } from './forward-output.ts';
 import { formatTable } from './table.ts';
 import { escapeControlCharacters, escapeToOneLine } from './terminal.ts';
-
-/** Output beyond this is left out while the reader of standard error lags, so that it cannot fill the memory. */
-const unreadCharactersMax = 4_000_000;
 
 export function describeServiceState({ state, lastStop }: DeclaredService): string {
   if (state !== 'stopped' || lastStop === undefined || isCleanStop(lastStop)) return state.replace('-', ' ');
@@ -45,7 +43,7 @@ export function createServicePrinter(): (line: ServiceOutputLine, instances: num
     pending = '';
   };
   return (line, instances) => {
-    if (line.kind === 'output' && process.stderr.writableLength > unreadCharactersMax) return void skipped++;
+    if (line.kind === 'output' && process.stderr.writableLength > unreadBytesMax) return void skipped++;
     if (pending === '') queueMicrotask(flush);
     if (skipped > 0) pending += `highwater: left out ${plural(skipped, 'line')} that came faster than they were read\n`;
     skipped = 0;

@@ -2,8 +2,10 @@
 // input closes, so nothing is left behind even if `highwater run` is killed.
 
 import { createInterface } from 'node:readline';
+import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { spawnCommand } from '../../../main/runtime/node/spawn-command.ts';
 import { cliScript } from '../options.ts';
+import { createForwarder } from '../output/forward-output.ts';
 
 /** The fields of the line that `highwater up --json` prints, as far as `highwater run` needs them. */
 export type ReadyCluster = Readonly<
@@ -29,6 +31,15 @@ export const temporaryArgument = '--temporary-containers';
 /** This argument of `up` checks the services as for a drill before it starts them. */
 export const drillArgument = '--for-drill';
 
+/** A process that was killed has not deleted its temporary cluster. */
+async function removeLeftCluster(): Promise<void> {
+  const [{ removeAbandonedClusters }, { nodeProcesses }] = await Promise.all([
+    import('../../../main/cluster/supervisor/abandoned-clusters.ts'),
+    import('../../../main/runtime/node/node-processes.ts'),
+  ]);
+  await removeAbandonedClusters(nodeRuntime(), nodeProcesses());
+}
+
 export function startClusterProcess(upArguments: readonly string[]): ClusterProcess {
   const child = spawnCommand(
     [process.execPath, cliScript, 'up', ...upArguments, temporaryArgument, '--json', '--with-stdin'],
@@ -39,9 +50,12 @@ export function startClusterProcess(upArguments: readonly string[]): ClusterProc
     },
   );
   child.stdin.on('error', () => undefined);
-  child.stderr.on('data', (chunk: Buffer) => process.stderr.write(chunk));
+  child.stderr.on('data', createForwarder(process.stderr));
   const closed = new Promise<number>((resolve, reject) => {
     child.on('error', reject).on('close', (code) => resolve(code ?? 1));
+  }).then(async (code) => {
+    if (code !== 0) await removeLeftCluster();
+    return code;
   });
   const started = new Promise<ReadyCluster>((resolve) => {
     createInterface({ input: child.stdout }).on('line', (line) => {

@@ -1,10 +1,10 @@
-// Tests what `highwater drill services` refuses before it starts a program of the user's.
+// Tests what `highwater drill services` refuses before it starts a program of the user's, and what a killed cluster leaves.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createTemporaryDirectory } from '../../support/cluster.ts';
-import { startCommand } from '../start-command.ts';
+import { createTemporaryDirectory, eventually } from '../../support/cluster.ts';
+import { isWindows, startCommand } from '../start-command.ts';
 
 /** The only service leaves a file and exits, which ends the drill. It connects to nothing. */
 function setUp() {
@@ -47,4 +47,15 @@ test('a misspelled --unchecked and a report that cannot be written are mistakes 
   expect(await drill(['--unchecked', 'biling'])).toEqual(refusal('did you mean'));
   for (const option of ['--report', '--junit'])
     expect(await drill([option, join(file, 'result')])).toEqual(refusal('cannot be written'));
+});
+
+test.skipIf(isWindows)('a kill of the cluster’s process leaves no temporary folder', async () => {
+  const command = [process.execPath, '-e', 'process.stdin.resume()'];
+  const { child, seen, ended, isClean } = startCommand(['run', '--brokers', '1', '--json', '--', ...command]);
+  const findPid = () => /"supervisorPid":(\d+),/.exec(seen.stderr)?.[1];
+  await eventually('the cluster is ready', () => findPid() !== undefined);
+  process.kill(Number(findPid()), 'SIGKILL');
+  child.stdin.end();
+  expect((await ended).stderr).toContain('did not shut down cleanly');
+  expect(isClean()).toBe(true);
 });
