@@ -18,6 +18,7 @@ import { commands, serviceDrillOptions } from './command-table.ts';
 import { confirmChange, createStdioConsole, printResult, type CommandConsole } from './console.ts';
 import { durationOption } from './duration-option.ts';
 import { listenForShutdownSignals } from './end-signal.ts';
+import { integerOption, pairsOption } from './options.ts';
 import { printError } from './output/print-error.ts';
 import { formatServiceDrill } from './output/service-drill.ts';
 import { escapeToOneLine } from './output/terminal.ts';
@@ -114,7 +115,13 @@ async function drillTemporaryCluster(
   if (cluster !== undefined)
     throw new UsageError('--file or a command starts a temporary cluster, so --cluster cannot be used with it');
   const { project, values, grownFrom, growsProject, names } = planTemporaryDrill(ofRun, command, criteria);
-  if (command.length > 0) requireIsolatedCommand(values);
+  if (command.length > 0)
+    requireIsolatedCommand({
+      env: pairsOption('env', values.env),
+      firstPort: integerOption(parsed, 'port') ?? 0,
+      brokerCount: integerOption({ values, positionals: [] }, 'brokers'),
+      allowsExternal: criteria.allowsExternal === true,
+    });
   const input = { ...criteria, names, ...(grownFrom !== undefined && { grownFrom }) };
   const drill = (setting: CommandSetting) => drillWithCommand(setting, input, project, io);
   const outcome = await withTemporaryCluster({ values, positionals: [] }, command, drill, {

@@ -85,7 +85,7 @@ const report: ProbeReport = {
 
 test('generates a valid drill file that reproduces the first bug in the report', () => {
   const drill = planDrill(generateDrillForFirstBug(report, plan, 2) ?? '', 'found.yaml');
-  expect(drill.programs).toEqual([plan]);
+  expect(drill.programs).toEqual([{ ...plan, env: {}, variables: ['MODE', 'LEVEL'] }]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
     {
       kind: 'disturb',

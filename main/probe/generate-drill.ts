@@ -13,6 +13,7 @@ import {
   toDrillFileProgramSettings,
   type ProgramPlan,
 } from '../drills/program-under-test/program-plan.ts';
+import { withoutValues } from '../drills/program-under-test/secret-values.ts';
 
 const expectationsByGuarantee: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },
@@ -122,7 +123,7 @@ function formatDrill(
       topics: Object.fromEntries(
         [...inputs, ...outputs].map((each) => [each, { partitions, configs: chooseTopicConfigs(plan, each) }]),
       ),
-      programs: { [name]: toDrillFileProgramSettings(plan) },
+      programs: { [name]: toDrillFileProgramSettings(withoutValues(plan)) },
       steps,
       expect,
     },

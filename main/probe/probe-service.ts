@@ -53,6 +53,8 @@ export class ProbeService {
   constructor(options: ProbeServiceOptions) {
     this.#options = options;
     this.#store = new ProbeStore(options.runtime.disk, options.directory);
+    // Listing reads every saved probe, which removes the secrets of earlier versions even if the user never opens one.
+    this.#store.list();
   }
 
   handlers(): Pick<EndpointHandlers, ProbeEndpoint> {

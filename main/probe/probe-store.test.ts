@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { SimulatedWorld } from '../runtime/simulated/simulated-world.ts';
+import { planDrill } from '../drills/planning/plan-drill.ts';
+import { createProbeArchiveHandlers } from './probe-archive.ts';
 import { ProbeStore } from './probe-store.ts';
 import { buildProbeTrialId } from '../drills/saved-runs/run-file.ts';
 import { createProgramPlan } from '../drills/program-under-test/program-plan.ts';
@@ -56,6 +58,48 @@ test('if the disk is full, keeps the unsaved report in memory until the next rep
   world.disk(1).capacityBytes = originalCapacity;
   keep('b3');
   expect(kept.list().map(({ probeId }) => probeId)).toEqual(['b3', 'b1']);
+});
+
+test('a saved probe has only the names of its variables, and one of an earlier version loses their values', async () => {
+  const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
+  const env = { DB_PASSWORD: 'made-up', TOPIC: 'all-orders', BROKERS: '{bootstrap}' };
+  const plan = {
+    name: 'program',
+    command: ['node'],
+    from: 'all-orders',
+    to: 'invoices',
+    file: '/shop/highwater.yaml',
+    env,
+  };
+  const findings = [{ title: 'Exits', why: 'It printed: bad password made-up', advice: '', moments: [] }];
+  const report = {
+    service: 'billing',
+    command: ['node'],
+    from: 'all-orders',
+    to: null,
+    findings,
+    moments: [],
+    notTried: [],
+    failure: 'It ended.',
+  };
+  const store = new ProbeStore(disk, '/probes');
+  const run = { runId: 'probe.a.0', steps: [], samples: [], marks: [{ text: 'made-up' }], deltas: [], events: [] };
+  store.recordings.write(run.runId, run as unknown as DrillRunRecord);
+  const earlier = { format: 'highwater-probe/1', report, plan, partitions: 2 };
+  disk.writeFileAtomic('/probes/a.hwprobe.json', Buffer.from(JSON.stringify(earlier)));
+  const readFolder = () => disk.list('/probes').map((name) => Buffer.from(disk.readFile(`/probes/${name}`)).toString());
+
+  expect(store.list()).toMatchObject([{ probeId: 'a', from: 'all-orders' }]);
+  expect(readFolder().join()).not.toContain('made-up');
+  expect(store.recordings.read(run.runId).marks).toMatchObject([{ text: '${DB_PASSWORD}' }]);
+  const { text } = await createProbeArchiveHandlers(store)['probe.report']({ probeId: 'a', form: 'drill' });
+  expect(text).not.toContain('made-up');
+  expect(planDrill(text, 'found.yaml').programs).toMatchObject([
+    { service: 'billing', variables: ['DB_PASSWORD', 'TOPIC'], env: { BROKERS: '{bootstrap}' } },
+  ]);
+
+  store.save('b', { ...store.read('a'), plan: createProgramPlan('program', plan) });
+  expect(readFolder()).toEqual(Array(3).fill(expect.not.stringContaining('made-up')));
 });
 
 test.each([

@@ -11,7 +11,8 @@ export type SavedProbeResult = {
 };
 
 export function upgradeProbe({ report, plan, partitions }: SavedProbeResult): SavedProbeResult {
-  return { report: upgradeReport(report), plan: { ...createProgramPlan(plan.name, plan), ...plan }, partitions };
+  const defaults = createProgramPlan(plan.name, { ...plan, service: report.service });
+  return { report: upgradeReport(report), plan: { ...defaults, ...plan }, partitions };
 }
 
 /** The first versions had one input and one output topic, and neither warnings nor notes. */

@@ -2,7 +2,7 @@
 // program's delivery guarantee. The test replays one violation, and saves it as a drill (a YAML failure scenario) that
 // reproduces the violation.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -44,7 +44,11 @@ test('injecting faults into a buggy program finds a delivery violation, which ca
   ]);
   const drill = info.outputPath('found.yaml');
   await download.saveAs(drill);
-  expect(readFileSync(drill, 'utf8')).toContain('commits-first');
+  const saved = readFileSync(drill, 'utf8');
+  expect(saved).toContain('commits-first');
+  // The drill has only the name of the variable, so the user supplies its value again.
+  expect(saved).not.toContain('debug');
+  writeFileSync(drill, saved.replace('    variables:', '    env: { LEVEL: debug }\n    variables:'));
 
   // The same probe starts again with one click, and its form is still filled in afterwards.
   const reportUrl = page.url();

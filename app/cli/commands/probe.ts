@@ -25,6 +25,7 @@ import { brokerScript, engineOption, printEngineProgress, integerOption, pairsOp
 import { parseArguments, splitOffCommand } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
 import { probeService, type ProbeResult } from '../probe-service.ts';
+import { requireIsolatedCommand } from '../run/isolated-command.ts';
 import { isClusterError, UsageError } from '../usage.ts';
 import { confirmReview, reviewCluster } from '../review-risks.ts';
 
@@ -84,6 +85,12 @@ async function probeCommand(
   if (parsed.values.cluster !== undefined || parsed.values.data !== undefined)
     throw new UsageError('--cluster and --data need --service, because a command is probed on a new cluster');
   const plan = planOf(parsed, command);
+  // A probe has no option that accepts a remote database, so it refuses only other brokers.
+  try {
+    requireIsolatedCommand({ env: plan.env, firstPort: plan.port ?? 0, allowsExternal: true });
+  } catch (error) {
+    return reportOwnFailure(error);
+  }
   const promise = promiseOf(parsed);
   const partitions = choosePartitionCount(plan, integerOption(parsed, 'partitions'));
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);

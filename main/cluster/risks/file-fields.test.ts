@@ -142,7 +142,7 @@ type HarmlessDrillField =
   | In<'outage', 'leavesOut source'>
   | In<'predict', 'answers ask measure'>
   | In<'producers', 'atStart keys lost pauseAtLeastMs pauseMs preset rate settings timeouts topic valueBytes'>
-  | In<'programs', 'from headers ids key match message ready record registryPort restarts to'>
+  | In<'programs', 'from headers ids key match message ready record registryPort restarts service to'>
   | In<'quota', 'bytesPerSecond of'>
   | In<'rate', 'of perSecond'>
   | In<'reassign', 'bytesPerSecond of to'>
@@ -180,6 +180,7 @@ const riskyDrillFields: Record<Exclude<Fields<DrillFile>, HarmlessDrillField>, o
   'programs.verify': withProgram({ verify: ['marker'] }),
   'programs.reset': withProgram({ reset: ['marker'] }),
   'programs.send': withProgram({ send: ['marker'], from: undefined }),
+  'programs.variables': withProgram({ variables: ['marker'] }),
   'programs.env': withProgram({ env: { NODE_OPTIONS: 'marker' } }),
   'programs.directory': withProgram({ directory: 'marker' }),
   'programs.schema': withProgram({ schema: 'marker' }),

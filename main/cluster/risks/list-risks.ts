@@ -14,6 +14,7 @@ const commandSettings = ['command', 'reset', 'send', 'check', 'verify'] as const
 type Program = Readonly<Record<(typeof commandSettings)[number], readonly string[] | null>> & {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;
+  readonly variables: readonly string[];
   readonly directory: string | null;
   readonly schema: string | null;
   readonly file: string | null;
@@ -75,13 +76,14 @@ function listProgramRisks(program: Program): Risk[] {
   const { name, env, directory } = program;
   // A variable such as NODE_OPTIONS or PATH changes what a harmless command runs.
   const variables = Object.entries(env).map(([key, value]) => `${quoteShellWord(key)}=${quoteShellWord(value)}`);
+  const named = program.variables.map((key) => `${quoteShellWord(key)}=…`);
   const folder = directory === null ? '' : ` in ${directory}`;
   // A drill that the probe has saved gives its program this name.
   const subject = name === 'program' ? 'the program' : `program ${name}`;
   const commands = commandSettings.flatMap((key): Risk[] => {
     const words = program[key];
     if (words === null) return [];
-    const line = [...variables, ...words.map(quoteShellWord)].join(' ');
+    const line = [...named, ...variables, ...words.map(quoteShellWord)].join(' ');
     return [{ kind: 'program', setting: ['programs', name, key], text: `${subject} runs${folder}: ${line}` }];
   });
   const files = (['schema', 'file'] as const).flatMap((key): Risk[] => {

@@ -18,6 +18,11 @@ const topics = withWords(v.union([topic, v.pipe(v.array(topic), v.minLength(1))]
 export const programUnderTestSchema = v.strictObject({
   command: field('Command', command, { hint: 'one word per field', initial: ['node', 'service.js', '{bootstrap}'] }),
   env: advanced('Environment variables', v.optional(v.record(v.string(), v.string()), {})),
+  /** Further variables by name, so that the file holds no secret. The project's `service` or the shell has their values. */
+  variables: advanced('Variables by name', v.optional(withWords(v.array(text), { valueLabel: 'Name' })), {
+    hint: 'their values come from the project’s service or the shell',
+  }),
+  service: advanced('Service in the project file', v.optional(text)),
   /** The working directory. See program-directory.ts for the default. */
   directory: advanced('Working directory', v.optional(text)),
   /** The input topic or topics, to which the drill writes numbered records. */

@@ -16,6 +16,8 @@ export type HelperCommandRunnerOptions = {
    * instance.
    */
   readonly values: () => PlaceholderValues;
+  /** Removes secrets from the lines that a failure quotes. */
+  readonly mask?: (line: string) => string;
 };
 
 export type CommandOutcome = {
@@ -53,7 +55,7 @@ export class HelperCommandRunner {
   /** Runs a command, and kills it if it takes longer than `timeoutMs`. A failure is reported in the outcome. */
   run(command: readonly string[], timeoutMs: number, extraValues: PlaceholderValues = {}): Promise<CommandOutcome> {
     if (this.#isStopped) return Promise.resolve({ lines: [], failure: 'the run has ended', isMissing: false });
-    const { clock, programs, plan, values } = this.#options;
+    const { clock, programs, plan, values, mask } = this.#options;
     const program = programs.start({
       ...buildCommand(command, plan, { ...values(), ...extraValues }),
       dataBytesMax: outputMegabytesMax * 1e6,
@@ -76,7 +78,7 @@ export class HelperCommandRunner {
             isMissing: false,
           });
         const reason = isLate ? `a timeout after ${timeoutMs / 1000} s` : formatProgramExit(exit);
-        const failure = [reason, ...lastLines.map(quoteLine)].join('\n');
+        const failure = [reason, ...lastLines.map((line) => quoteLine(mask?.(line) ?? line))].join('\n');
         const isMissing = exit.problem !== null || missingCodes.includes(exit.code ?? 0);
         resolve({
           lines,

@@ -13,6 +13,7 @@ import { countsIds, type ProgramPlan } from './program-plan.ts';
 import { InputRecordFeed, type InputRecordFeedOptions } from './input/input-record-feed.ts';
 import { ProgramOutputCollector } from './output-collector.ts';
 import { ResultVerifier } from './result-verifier.ts';
+import { createValueMask } from './secret-values.ts';
 
 export type ProgramHarnessOptions = Pick<ProgramInstancesOptions, 'onOutput' | 'beforeRestart'> & {
   readonly world: Pick<DrillEnvironment, 'runtime' | 'bootstrap' | 'view' | 'programs' | 'programSetup'>;
@@ -37,6 +38,9 @@ export class ProgramHarness {
   readonly #options: ProgramHarnessOptions;
   readonly #commands: HelperCommandRunner;
   readonly #freePorts: FreePortAllocator;
+  /** The variables of every command. `open` adds those that the plan has only by name. */
+  readonly #env: Record<string, string>;
+  #mask = (text: string): string => text;
   #ports: readonly number[] = [];
 
   constructor(options: ProgramHarnessOptions) {
@@ -55,11 +59,11 @@ export class ProgramHarness {
       };
     };
     this.#freePorts = new FreePortAllocator(runtime);
-    this.instances = new ProgramInstances({ clock, programs, plan, valuesOf, onOutput, beforeRestart });
+    this.#env = { ...plan.env };
+    const launch = { clock, programs, plan: { ...plan, env: this.#env }, mask: (text: string) => this.#mask(text) };
+    this.instances = new ProgramInstances({ ...launch, valuesOf, onOutput, beforeRestart });
     const commands = new HelperCommandRunner({
-      clock,
-      programs,
-      plan,
+      ...launch,
       values: () => valuesOf(this.instances.newestNumber),
     });
     this.#commands = commands;
@@ -84,7 +88,9 @@ export class ProgramHarness {
   async open(onPoll: () => void): Promise<void> {
     const { world, plan } = this.#options;
     this.#ports = await this.#freePorts.allocate(instancePorts);
-    const schemas = await world.programSetup.prepare(plan);
+    if (plan.variables.length > 0) Object.assign(this.#env, await world.programSetup.readVariables(plan));
+    this.#mask = createValueMask(this.#env);
+    const schemas = await world.programSetup.prepare({ ...plan, env: this.#env });
     if (plan.reset !== null) await this.#reset(plan.reset, onPoll);
     await this.outputCollector.open();
     await this.feed.open(schemas, this.outputCollector.earlierIds);

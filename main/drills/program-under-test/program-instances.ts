@@ -19,6 +19,8 @@ export type ProgramInstancesOptions = {
   readonly valuesOf: (instance: number) => PlaceholderValues;
   /** Receives the program's output lines and lifecycle events. */
   readonly onOutput: (instance: string, text: string, kind: 'output' | 'life', number: number) => void;
+  /** Removes secrets from a line before it is kept or passed on. */
+  readonly mask?: (line: string) => string;
   /** Called for every exit, whether or not Highwater caused it. */
   readonly onExit?: (process: Readonly<ProgramProcess>, exit: ProgramExit) => void;
   /** The number of ended processes that `processes` keeps. By default, it keeps all. */
@@ -134,7 +136,7 @@ export class ProgramInstances {
   start(wantedNumber?: number): void {
     // A restart may race with `stop`. Do not start a process after `stop`, because nothing would end that process.
     if (this.#isOver) return;
-    const { clock, programs, plan, valuesOf, onOutput } = this.#options;
+    const { clock, programs, plan, valuesOf, onOutput, mask } = this.#options;
     const usedNumbers = new Set(this.#all.flatMap(({ hasExited, number }) => (hasExited ? [] : [number])));
     if (wantedNumber !== undefined && usedNumbers.has(wantedNumber)) return;
     let number = wantedNumber ?? 1;
@@ -162,9 +164,10 @@ export class ProgramInstances {
     for (const exit of this.exits) exit.restartedWallMs ??= this.startedMs;
     onOutput(name, 'started', 'life', number);
     program.onLine((printed) => {
-      const line = stripTerminalCodes(printed);
+      const plain = stripTerminalCodes(printed);
+      const line = mask?.(plain) ?? plain;
       const { ready } = plan;
-      if (ready !== null && (line.includes(ready) || printed.includes(ready))) this.hasPrintedReady = true;
+      if (ready !== null && (plain.includes(ready) || printed.includes(ready))) this.hasPrintedReady = true;
       instance.lastLines.push(line);
       if (instance.lastLines.length > linesKept) instance.lastLines.shift();
       onOutput(name, line, 'output', number);

@@ -9,6 +9,10 @@ export type ProgramPlan = {
   /** The program and its arguments. See placeholders.ts for the placeholders in commands and in `env`. */
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
+  /** Further variables by name. Their values are those of `service` in the project `file`, or else of the shell. */
+  readonly variables: readonly string[];
+  /** The declared service that the program is. */
+  readonly service: string | null;
   /** The working directory of all commands. Relative paths in `file` and `schema` are resolved against it. */
   readonly directory: string | null;
   /**
@@ -87,6 +91,8 @@ export function createProgramPlan(name: string, settings: ProgramUnderTestSettin
     name,
     command: settings.command,
     env: settings.env ?? {},
+    variables: settings.variables ?? [],
+    service: settings.service ?? null,
     directory: settings.directory ?? null,
     inputs,
     outputs,

@@ -46,6 +46,8 @@ export type ProgramSetup = {
    * schemas of each input topic.
    */
   prepare(plan: ProgramPlan): Promise<ReadonlyMap<string, InputSchemas>>;
+  /** Resolves with the values of `plan.variables`, and rejects if one has none. */
+  readVariables(plan: ProgramPlan): Promise<ProgramPlan['env']>;
   readonly registry: SchemaRegistryProvider;
   createTemporaryFile(name: string): TemporaryFile;
 };

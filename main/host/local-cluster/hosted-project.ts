@@ -168,6 +168,8 @@ export class HostedProject {
     return {
       registry: () => this.#options.registry.handlers,
       createTemporaryFile: (name) => createTemporaryFile(this.#options.runtime.disk, name),
+      readVariables: async (plan) =>
+        (await import('../../project/program-variables.ts')).readProgramVariables(this.#options.runtime.disk, plan),
       prepare: async (plan) => {
         const { prepareClusterForProgram } = await import('../../project/program-setup.ts');
         const handlers = this.#options.handlers();

@@ -170,7 +170,7 @@ export class HostedServices {
     const { readLinked, supervisor, handlers } = this.#options;
     const linked = await readLinked();
     if (linked.kind === 'invalid') throw linked.error;
-    const [{ consent }, { selectByName }, { planServiceProbe }] = await Promise.all([
+    const [{ consent, manager }, { selectByName }, { planServiceProbe }] = await Promise.all([
       this.#load(),
       import('../services/service-manager.ts'),
       import('../services/plan-service-probe.ts'),
@@ -190,6 +190,7 @@ export class HostedServices {
         `you have not accepted the commands of ${name}`,
         'start or restart the service once, which asks you',
       );
+    await manager.requireOwnCluster([service]);
     const { declaredServices, topics } = supervisor.view.view();
     const seen = declaredServices?.find((each) => each.name === name) ?? { readTopics: [], writtenTopics: [] };
     return planServiceProbe(handlers(), {

@@ -110,7 +110,7 @@ export class ServiceManager {
     const named = selectByName(services, names);
     const { consent, site } = this.#options;
     const wanted = names === undefined ? named.filter(({ isTraffic }) => !isTraffic) : named;
-    await this.#requireOwnCluster(wanted);
+    await this.requireOwnCluster(wanted);
     const inContainers = named.filter(isComposeService);
     const replaced =
       inContainers.length === 0
@@ -186,7 +186,7 @@ export class ServiceManager {
   /** Carries out what `compare` lists. `token` is that of the question which the user has accepted. */
   async apply(services: readonly ProjectService[], token: string | undefined): Promise<void> {
     const planned = this.#plan(services);
-    await this.#requireOwnCluster([...planned.started, ...planned.restarted]);
+    await this.requireOwnCluster([...planned.started, ...planned.restarted]);
     const { started, restarted, stopped } = this.#plan(services);
     const question = this.#options.consent.ask([...started, ...restarted]);
     if (question !== null && question.token !== token)
@@ -206,7 +206,7 @@ export class ServiceManager {
   }
 
   /** Only a drill asks about databases, because it kills a service in the middle of its writes. */
-  async #requireOwnCluster(services: readonly ProjectService[]): Promise<void> {
+  async requireOwnCluster(services: readonly ProjectService[]): Promise<void> {
     requireIsolation(await this.findInherited(services), { allowsExternal: true });
   }
 

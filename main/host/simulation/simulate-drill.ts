@@ -69,7 +69,12 @@ export function createDrillEnvironment(cluster: SimulatedCluster, prefix = ''): 
     record: (entry) => supervisor.record(entry),
     ...publisher.forDrill(),
     programs: { start: refuseProgram, canFreeze: false },
-    programSetup: { prepare: refuseProgram, registry: refuseProgram, createTemporaryFile: refuseProgram },
+    programSetup: {
+      prepare: refuseProgram,
+      readVariables: refuseProgram,
+      registry: refuseProgram,
+      createTemporaryFile: refuseProgram,
+    },
     requests: { follow: refuseProgram, details: refuseProgram },
   };
 }

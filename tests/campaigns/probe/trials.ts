@@ -144,7 +144,13 @@ export async function runDrill(
     }
     writeFileSync(file, stringify(drill));
   }
-  const finished = await runHighwater(prepared, nameOf(run), ['drill', 'run', file, '--json'], signal);
+  // A saved drill has only the names of the program's variables.
+  const port = String(await findFreePort());
+  const values = Object.entries(prepared.service.env ?? {}).map(
+    ([name, value]) => [name, value.replace(fixedPortPlaceholder, port)] as const,
+  );
+  const setup = { ...prepared, env: { ...prepared.env, ...Object.fromEntries(values) } };
+  const finished = await runHighwater(setup, nameOf(run), ['drill', 'run', file, '--json'], signal);
   const { survivors } = finished;
   // Exit code 1 means either that the drill found a bug or that it could not finish. In the second case the report has
   // a `failure`, and the run must not count as having reproduced the bug.

@@ -1,8 +1,9 @@
 // The journeys of `highwater probe`, each with its own cluster. guides.test.ts has the main one, from an early commit to
 // a saved drill that passes after the fix. probe-moments.test.ts has the other faults, on a shared cluster.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import type { ProbeReport } from '../../../main/contract/probe-views.ts';
 import { createTemporaryDirectory, runHighwaterCli } from '../../support/cluster.ts';
 import { pathOfProgram } from './probed-cluster.ts';
@@ -33,17 +34,35 @@ test('`highwater probe` reports why a program could not be started', async () =>
 
 test('an exit after a retriable error is a warning, which fails a strict probe and its saved drill', async () => {
   const drill = join(directory.path, 'found.yaml');
-  const options = ['--only', 'Produce request gets NOT_LEADER', '--strict', '--save', drill];
+  const options = [
+    '--only',
+    'Produce request gets NOT_LEADER',
+    '--strict',
+    '--env',
+    'SHOP_SECRET=made-up',
+    '--save',
+    drill,
+  ];
   const { code, stdout } = await probeService('gives-up', ...options);
   expect(stdout).toMatch(/^! .* warning: it exited/);
   expect(stdout).toMatch(
     /^Warning: it exits after a fault that clients should survive\.$[^]*^Kept at-least-once .*\.$/m,
   );
   expect(code).toBe(1);
+  expect(readFileSync(drill, 'utf8')).not.toContain('made-up');
+  vi.stubEnv('SHOP_SECRET', 'made-up');
   expect(await runHighwaterCli('drill', 'run', drill)).toMatchObject({
     code: 1,
     stdout: expect.stringContaining('exits: 1'),
   });
+});
+
+test('a probe’s report has no value of a variable that the program prints', async () => {
+  const script = 'console.error("Error: bad password", process.env.DB_PASSWORD); process.exit(1)';
+  const options = [...topics, '--json', '--env', 'DB_PASSWORD=made-up'];
+  const { stdout, stderr } = await runHighwaterCli('probe', ...options, '--', 'node', '-e', script);
+  expect(stdout).toContain('bad password ${DB_PASSWORD}');
+  expect(stdout + stderr).not.toContain('made-up');
 });
 
 test('`highwater probe --verify` fails a balance that adds redelivered orders again', async () => {

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { createProgramPlan } from './program-plan.ts';
+import { createValueMask, withoutValues } from './secret-values.ts';
+
+const env = {
+  BROKERS: '{bootstrap}',
+  API: 'http://localhost:{port}',
+  LEVEL: 'debug',
+  DB_PASSWORD: 'a.b$',
+  DB: 'postgres://shop:hunter2@localhost:{port}/shop',
+};
+
+test('a plan keeps only the values that are an address of the cluster or of the program', () => {
+  const plan = withoutValues(createProgramPlan('program', { command: ['a'], env }));
+  expect([Object.keys(plan.env), plan.variables]).toEqual([
+    ['BROKERS', 'API'],
+    ['LEVEL', 'DB_PASSWORD', 'DB'],
+  ]);
+  expect(withoutValues(plan)).toEqual(plan);
+});
+
+test('the output loses long values, secrets and the password of a URL', () => {
+  const mask = createValueMask(env);
+  expect(mask('debug: a.b$ axb$ hunter2 postgres://shop:hunter2@localhost:5/shop')).toBe(
+    'debug: ${DB_PASSWORD} axb$ ${DB} ${DB}5/shop',
+  );
+});
