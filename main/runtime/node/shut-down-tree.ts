@@ -57,12 +57,14 @@ export async function shutDownTree(tree: Tree): Promise<void> {
 function listTree({ groupId, listMarked }: Tree): TreeProcess[] {
   const all = listProcEntries() ?? listProcessesWithPs();
   const marked = new Set(listMarked());
-  const members = new Set(all.filter(({ pid, group }) => group === groupId || marked.has(pid)).map(({ pid }) => pid));
+  const ofGroup = all.filter(({ group }) => group === groupId).map(({ pid }) => pid);
+  const members = new Set([...ofGroup, ...marked]);
   const listed: TreeProcess[] = [];
   const clientsOfDaemons = new Map<number, number>();
   for (const member of members) {
     const entry = isProcessRunning(member) ? lookUpProcess(member) : null;
-    if (entry !== null && isBuildDaemon(entry.commandLine)) {
+    // A daemon leaves the group, so a member of the group only mentions one in its arguments.
+    if (entry !== null && !ofGroup.includes(member) && isBuildDaemon(entry.commandLine)) {
       clientsOfDaemons.set(member, entry.parent);
       continue;
     }

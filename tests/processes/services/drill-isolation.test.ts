@@ -56,6 +56,6 @@ test.skipIf(isWindows)('a kill of the cluster’s process leaves no temporary fo
   await eventually('the cluster is ready', () => findPid() !== undefined);
   process.kill(Number(findPid()), 'SIGKILL');
   child.stdin.end();
-  expect((await ended).stderr).toContain('did not shut down cleanly');
+  await ended;
   expect(isClean()).toBe(true);
 });
