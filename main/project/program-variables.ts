@@ -3,6 +3,7 @@
 import { ClusterError } from '../cluster/cluster-error.ts';
 import { formatList } from '../core/text/format.ts';
 import type { ProgramPlan } from '../drills/program-under-test/program-plan.ts';
+import { readShellVariable } from '../runtime/node/cluster-environment.ts';
 import type { Disk } from '../runtime/runtime.ts';
 import { readProject, resolvePath } from './read-project.ts';
 
@@ -12,9 +13,9 @@ export function readProgramVariables(
   { env, variables, service, file, directory }: ProgramPlan,
 ): ProgramPlan['env'] {
   const project = file === null || service === null ? null : readProject(disk, resolvePath(directory, file));
-  const sources = [env, project?.services.find(({ name }) => name === service)?.env ?? {}, process.env];
+  const written = new Map(Object.entries({ ...project?.services.find(({ name }) => name === service)?.env, ...env }));
   const found = variables.flatMap((name) => {
-    const value = sources.find((each) => Object.hasOwn(each, name))?.[name];
+    const value = written.get(name) ?? readShellVariable(name);
     return value === undefined ? [] : [[name, value] as const];
   });
   const missing = variables.filter((name) => found.every(([each]) => each !== name));

@@ -1,6 +1,7 @@
 // Reads a project file, and the files that it names, from disk.
 
 import { dirname, resolve } from 'node:path';
+import { readShellVariable } from '../runtime/node/cluster-environment.ts';
 import { readDotEnv } from '../runtime/node/dot-env.ts';
 import { expandHome } from '../runtime/node/home-path.ts';
 import { mapBrokerEnginePath } from '../core/settings/broker-engine.ts';
@@ -65,10 +66,10 @@ function buildProject(path: string, text: string, readFile: (absolutePath: strin
     return bytes;
   };
   const readAgain = (file: string) => readFileWithoutBlocking(resolveTopicPath(file));
-  let dotEnv: ReturnType<typeof readDotEnv> | undefined;
+  let dotEnv: ReadonlyMap<string, string | undefined> | undefined;
   // As in Compose, the shell takes precedence over the `.env` beside the file.
   const lookUpVariable = (name: string): string | undefined =>
-    [process.env, (dotEnv ??= readDotEnv(directory))].find((each) => Object.hasOwn(each, name))?.[name];
+    readShellVariable(name) ?? (dotEnv ??= new Map(Object.entries(readDotEnv(directory)))).get(name);
   const project = loadProject({ where: path, text, read, readAgain, lookUpVariable });
   const engine =
     project.cluster.engine &&

@@ -53,9 +53,6 @@ export function startClusterProcess(upArguments: readonly string[]): ClusterProc
   child.stderr.on('data', createForwarder(process.stderr));
   const closed = new Promise<number>((resolve, reject) => {
     child.on('error', reject).on('close', (code) => resolve(code ?? 1));
-  }).then(async (code) => {
-    if (code !== 0) await removeLeftCluster();
-    return code;
   });
   const started = new Promise<ReadyCluster>((resolve) => {
     createInterface({ input: child.stdout }).on('line', (line) => {
@@ -64,9 +61,11 @@ export function startClusterProcess(upArguments: readonly string[]): ClusterProc
   });
   return {
     ready: Promise.race([started, closed.then(() => null)]),
-    stop: () => {
+    stop: async () => {
       child.stdin.end();
-      return closed;
+      const code = await closed;
+      if (code !== 0) await removeLeftCluster();
+      return code;
     },
   };
 }

@@ -15,6 +15,10 @@ export function listInheritedVariables(): NodeJS.ProcessEnv {
   );
 }
 
+/** Returns a variable of this process. Windows ignores the case of its name. */
+export const readShellVariable = (name: string): string | undefined =>
+  Object.hasOwn(process.env, name) ? process.env[name] : undefined;
+
 /** Puts a `highwater` command that runs this version on the PATH, even if none is installed. */
 export function addHighwaterCommand(env: NodeJS.ProcessEnv, dataDir: string, cliScript: string): NodeJS.ProcessEnv {
   const variables = { ...env };

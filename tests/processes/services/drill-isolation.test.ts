@@ -1,4 +1,4 @@
-// Tests what `highwater drill services` refuses before it starts a program of the user's, and what a killed cluster leaves.
+// Tests the refusals of `highwater drill services` before it starts a program, and the clean-up after a killed cluster.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
