@@ -1,16 +1,17 @@
 // Finds the project file of a folder that the user opened, and offers to write one from the folder's Compose files.
 
 import { existsSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { resilientCount } from '../../main/cluster/supervisor/fleet/replication-plan.ts';
 import { formatList, plural } from '../../main/core/text/format.ts';
+import { findComposeFiles } from '../../main/project/convert/compose-paths.ts';
 import { convertFilesToProjectFile } from '../../main/project/convert/convert-files.ts';
 import { renderConvertedProject } from '../../main/project/convert/project-text.ts';
 import { findProjectFile } from '../../main/project/find-project-file.ts';
 import { loadProject } from '../../main/project/load-project.ts';
 import type { Project } from '../../main/project/project.ts';
-import { readTextFile } from '../../main/project/read-project.ts';
+import { readOptionalTextFile, readTextFile } from '../../main/project/read-project.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { buildProjectFileHeader, describeProjectContents } from '../cli/output/project-header.ts';
 
@@ -21,8 +22,6 @@ export type ConversionQuestion = {
   readonly choices: readonly string[];
 };
 
-/** The names that Docker Compose looks for, in its order. */
-const composeNames = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
 const skippedShownMax = 8;
 const servicesShownMax = 12;
 
@@ -34,18 +33,18 @@ export async function findOrConvertProjectFile(
   folder: string,
   ask: (question: ConversionQuestion) => Promise<number | null>,
 ): Promise<string | null> {
-  const find = (names: readonly string[]) => names.find((name) => existsSync(join(folder, name)));
   const existing = findProjectFile(folder);
   if (existing !== null) return existing;
-  const compose = find(composeNames);
-  if (compose === undefined) {
+  const { disk } = nodeRuntime();
+  const options = { read: (path: string) => readOptionalTextFile(disk, resolve(folder, path)) };
+  const found = findComposeFiles({ read: options.read, shell: process.env }, '.');
+  const names = found.map((path) => relative(folder, resolve(folder, path)));
+  if (names.length === 0) {
     const message = `${folder} has no highwater.yaml and no Compose file`;
     throw new ClusterError('NO_PROJECT', message, 'run "highwater init" in that folder to write a project file');
   }
-  const names = [compose, find(composeNames.map((name) => name.replace('.y', '.override.y'))) ?? []].flat();
-  const { disk } = nodeRuntime();
-  const sources = names.map((where) => ({ where, text: readTextFile(disk, join(folder, where)) }));
-  const conversion = convertFilesToProjectFile(sources);
+  const sources = names.map((where) => ({ where, text: readTextFile(disk, resolve(folder, where)) }));
+  const conversion = convertFilesToProjectFile(sources, options);
   const file = join(folder, 'highwater.yaml');
   const header = buildProjectFileHeader(file, conversion.composeName);
   const read = (path: string) => disk.readFile(path);
@@ -58,7 +57,7 @@ export async function findOrConvertProjectFile(
     choices: canGrow ? ['Use 3 brokers', `Keep ${plural(brokers, 'broker')}`] : ['Write highwater.yaml'],
   });
   if (choice === null) return null;
-  const text = renderConvertedProject(header, convertFilesToProjectFile(sources, { grows: choice === 0 }));
+  const text = renderConvertedProject(header, convertFilesToProjectFile(sources, { ...options, grows: choice === 0 }));
   // A file that appeared while the question was open must not be replaced.
   if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' });
   return file;

@@ -242,8 +242,8 @@ module.exports = {
           '^main/cluster/supervisor/(cluster-directory|locked-directory|checkpoint-store)\\.ts$',
           '^main/host/apache-kafka/',
           '^main/host/(embed|local-cluster/(engine|temporary-cluster))\\.ts$',
-          // These files are exempt because they only use node:path to resolve the paths in a project file.
-          '^main/project/(read-project|convert/compose-paths)\\.ts$',
+          // These files are exempt because they only resolve the paths in a project's files, and parse their variables.
+          '^main/project/(read-project|convert/compose-(paths|reader))\\.ts$',
           '^main/host/services/compose/compose-files\\.ts$',
           // These files work with the user's real project folder, which no simulation opens.
           '^main/host/workspaces/open-project\\.ts$',

@@ -126,6 +126,10 @@ export function readTextFile(disk: Disk, path: string): string {
   }
 }
 
+/** Returns null for a missing file, and for a folder, as `.env` is in some Python projects. Throws ClusterError. */
+export const readOptionalTextFile = (disk: Disk, path: string): string | null =>
+  disk.exists(resolve(path)) && !disk.isDirectory(resolve(path)) ? readTextFile(disk, path) : null;
+
 const buildReadError = (path: string, error: unknown): ClusterError =>
   new ClusterError('FILE_NOT_READ', `${path} can't be read: ${errorMessage(error)}`, null, error);
 

@@ -13,3 +13,13 @@ test('init does not overwrite the file that it converts, even with --force', () 
   expect(() => run(['--from', file, '--out', `${directory}/./compose.yml`, '--force'])).toThrow('would be overwritten');
   expect(readFileSync(file, 'utf8')).toBe(text);
 });
+
+test('init merges the override file beside the file that it converts', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'init-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const [file, out] = [join(directory, 'compose.yml'), join(directory, 'highwater.yaml')];
+  writeFileSync(file, 'services: { kafka: { image: apache/kafka }, app: { build: . } }');
+  writeFileSync(join(directory, 'compose.override.yml'), 'services: { app: { depends_on: [kafka] } }');
+  await run(['--from', file, '--out', out]);
+  expect(readFileSync(out, 'utf8')).toContain('compose: [compose.yml, compose.override.yml]');
+});

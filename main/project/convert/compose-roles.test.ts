@@ -74,7 +74,7 @@ test('the project file declares the clients, and names the compose files relativ
   const notes = conversion.skipped.join('\n');
   expect(notes).toContain('service more: it may create topics with a script');
   expect(notes).toContain('service load: Compose starts it only on request');
-  expect(notes).toContain('service worker: its env_file is not read, so it may use the broker');
+  expect(notes).toContain('service worker: it may use the broker through a shared or missing env_file');
   expect(notes).toContain('3 services that are not brokers or their clients: prometheus, web, db');
   expect(notes).toContain('2 tools for Kafka: ui, connect');
 });

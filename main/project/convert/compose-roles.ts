@@ -10,8 +10,8 @@ import {
   type ComposeAddresses,
 } from './compose-addresses.ts';
 import { addressOf } from './compose-listeners.ts';
-import { brokerImage, readComposeServices, type ComposeService } from './compose-services.ts';
-import { findComposeTopics } from './compose-topics.ts';
+import { brokerImage, infrastructureImage, readComposeServices, type ComposeService } from './compose-services.ts';
+import { findComposeTopics, onlyManagesTopics } from './compose-topics.ts';
 
 export type ReplacedRole = Exclude<ComposeService['role'], 'other'> | 'topic-creator';
 
@@ -26,6 +26,8 @@ export type ComposeRoles = ComposeAddresses & {
   readonly tools: readonly string[];
   /** The services that seem to create topics with a script that cannot be read. */
   readonly scripts: readonly string[];
+  /** The jobs that create topics and also do other work, so that the cluster cannot replace them. */
+  readonly keptJobs: readonly string[];
 };
 
 const toolImage = new RegExp(
@@ -39,38 +41,52 @@ const toolImage = new RegExp(
 /** These variables identify a tool whose image the user builds, usually to add plugins. */
 const toolVariable =
   /^(?:(?:CONNECT|KSQL|KAFKA_REST|CONTROL_CENTER)_BOOTSTRAP_SERVERS|KAFKA_CLUSTERS_0_\w+|CONFIG_STORAGE_TOPIC|AKHQ_CONFIGURATION)$/;
-/** These often wait for a broker that they never connect to. */
-const infrastructureImage =
-  /(?:^|\/)(?:prometheus|grafana|jmx[-_]\w*-?exporter|postgres\w*|postgis|mysql|mariadb|mongo(?:db|-express)?|redis|valkey|cassandra|minio|elasticsearch|kibana|zipkin|nginx|traefik|haproxy|adminer|pgadmin4|keycloak|eureka(?:-server)?)$/;
 const kafkaVariable = /KAFKA|REDPANDA|BOOTSTRAP_?SERVERS?/i;
 const creatorName =
   /(?:create|make|init|setup)[-_]?(?:kafka[-_]?)?topics?\b|topics?[-_]?(?:init|setup|creat)|kafka[-_]?(?:init|setup)|(?:init|setup)[-_]?kafka/i;
 
-const isTool = ({ image, environment }: ComposeService): boolean =>
-  toolImage.test(image) || environment.keys().some((name) => toolVariable.test(name));
+const isTool = ({ image, ownVariables }: ComposeService): boolean =>
+  toolImage.test(image) || ownVariables.keys().some((name) => toolVariable.test(name));
 
 /** Whether one of a service's settings has one of the addresses. */
 export function mentionsAddress(
-  { environment, script }: ComposeService,
+  { environment, script }: Pick<ComposeService, 'environment' | 'script'>,
   addresses: readonly ComposeAddress[],
 ): boolean {
   const pattern = new RegExp(toAddressPattern(addresses));
   return pattern.test(script) || environment.values().some((variable) => pattern.test(addressOf(variable) ?? ''));
 }
 
-export function assignComposeRoles(services: readonly ComposeService[]): ComposeRoles {
+/** Whether a service's settings name the cluster. A variable's value can also come from the user's environment. */
+export function namesCluster(
+  service: Pick<ComposeService, 'environment' | 'script' | 'fields'>,
+  addresses: ComposeAddresses,
+): boolean {
+  const { brokers, registry } = listVisibleAddresses(addresses, service.fields['network_mode']);
+  const hasVariable = service.environment.keys().some((name) => kafkaVariable.test(name));
+  return hasVariable || mentionsAddress(service, [...brokers, ...registry]);
+}
+
+/** A service that the project file has `declared` is never taken for a job that only creates topics. */
+export function assignComposeRoles(
+  services: readonly ComposeService[],
+  declared: readonly string[] = [],
+): ComposeRoles {
   const addresses = findComposeAddresses(services);
   const replaced = new Map<string, ReplacedRole>();
-  const roles = { tools: [] as string[], scripts: [] as string[] };
+  const roles = { tools: [] as string[], scripts: [] as string[], keptJobs: [] as string[] };
   const undecided: ComposeService[] = [];
   const jobs = new Set(services.flatMap(({ awaitedJobs }) => awaitedJobs));
   for (const service of services) {
     const { name, role, image, script, fields } = service;
     const hasKafkaImage = brokerImage.test(image) && !('build' in fields);
     if (role !== 'other') replaced.set(name, role);
+    else if (declared.includes(name)) undecided.push(service);
     else if (findComposeTopics(service).some((topic) => topicNamePattern.test(topic.name))) {
       // A service can also create its own topics before it starts its real work.
-      if (hasKafkaImage || jobs.has(name) || creatorName.test(name)) replaced.set(name, 'topic-creator');
+      const isJob = hasKafkaImage || jobs.has(name) || creatorName.test(name);
+      if (isJob && onlyManagesTopics(service)) replaced.set(name, 'topic-creator');
+      else if (isJob) roles.keptJobs.push(name);
       else if (isTool(service)) roles.tools.push(name);
       else undecided.push(service);
     } else if (creatorName.test(`${name} ${script}`) || (hasKafkaImage && runsScript(service)))
@@ -78,15 +94,18 @@ export function assignComposeRoles(services: readonly ComposeService[]): Compose
     else if (hasKafkaImage || isTool(service)) roles.tools.push(name);
     else undecided.push(service);
   }
+  // A database often gets the whole `.env`, and would keep its data folder in a temporary project if it were declared.
   const hasSetting = (service: ComposeService): boolean => {
-    const { brokers, registry } = listVisibleAddresses(addresses, service.fields['network_mode']);
-    // A variable's value can also come from the user's environment.
-    const hasVariable = service.environment.keys().some((name) => kafkaVariable.test(name));
-    return hasVariable || mentionsAddress(service, [...brokers, ...registry]);
+    const isShareable = !infrastructureImage.test(service.image);
+    const evidence = [...service.environment].filter(
+      ([name, { isFromFile }]) => service.ownVariables.has(name) || (isShareable && isFromFile !== true),
+    );
+    return namesCluster({ ...service, environment: new Map(evidence) }, addresses);
   };
-  // The address can also be in a file of variables, or in the image.
+  const setup = new Set([...replaced.keys(), ...roles.scripts, ...roles.keptJobs]);
+  // The address can also be in a shared file of variables, or in the image.
   const waitsForCluster = ({ dependencies, image }: ComposeService): boolean =>
-    dependencies.some((name) => replaced.has(name) || roles.scripts.includes(name)) && !infrastructureImage.test(image);
+    dependencies.some((name) => setup.has(name)) && !infrastructureImage.test(image);
   // A job that others wait for, such as a migration, is started as their dependency.
   const clients = undecided.filter((each) => !jobs.has(each.name) && (hasSetting(each) || waitsForCluster(each)));
   const presumedClients = clients.filter((each) => !hasSetting(each)).map(({ name }) => name);
@@ -97,7 +116,7 @@ const runsScript = ({ script, fields }: ComposeService): boolean =>
   /--create\b|\btopic create\b/.test(script) || ('volumes' in fields && /(?<!kafka-[\w-]+)\.sh\b/.test(script));
 
 /** `config` is the parsed output of `docker compose config --format json`. */
-export function findComposeRoles(config: unknown): ComposeRoles {
+export function findComposeRoles(config: unknown, declared: readonly string[] = []): ComposeRoles {
   const document = { value: config, lineOf: () => 1, tagOf: () => undefined };
-  return assignComposeRoles(readComposeServices([{ document, skipAtLine: () => () => undefined }]));
+  return assignComposeRoles(readComposeServices([{ document, skipAtLine: () => () => undefined }], declared), declared);
 }

@@ -1,6 +1,6 @@
 // Reads the services of a compose file: their role, environment, published ports and commands. A `${NAME:-default}`
-// variable is always replaced by its default. The process environment and `.env` are not read, so that local secrets
-// cannot end up in the result.
+// variable is always replaced by its default. The values of the shell and `.env` are not put in, so that local
+// secrets cannot end up in the result.
 
 import { mergeComposeFiles, type ComposeFile, type ComposeNode } from './compose-merge.ts';
 import {
@@ -17,6 +17,7 @@ export type ComposeVariable = {
   readonly value: string | null;
   /** The text of a value that is null, with its unresolved variables. An address can still reveal its port. */
   readonly unresolved?: string | undefined;
+  readonly isFromFile?: boolean;
   readonly skip: SkippedItemReporter;
 };
 
@@ -26,6 +27,8 @@ export type ComposeService = {
   readonly image: string;
   readonly replicas: number;
   readonly environment: ReadonlyMap<string, ComposeVariable>;
+  /** The variables that no other service has with the same value, as it would through an anchor or an `env_file`. */
+  readonly ownVariables: ReadonlySet<string>;
   /** Host ports by container port. */
   readonly ports: ReadonlyMap<number, number>;
   /** The text of the entrypoint, the command and the `post_start` hooks. */
@@ -52,21 +55,53 @@ const brokerVariable =
   /^KAFKA_(?:CFG_)?(?:ADVERTISED_(?:LISTENERS|HOST_NAME)|LISTENERS|PROCESS_ROLES|BROKER_ID|NODE_ID)$/;
 const brokerCommand = /\/etc\/(?:confluent|kafka)\/docker\/run|\/run\.sh|^\s*(?:kafka|start)\b(?!-)/;
 
-export function readComposeServices(files: readonly ComposeFile[]): ComposeService[] {
-  return [...mergeComposeFiles(files)].map(([name, { children, skip }]) => {
+/** These often wait for a broker that they never connect to, or share its variables. */
+export const infrastructureImage =
+  /(?:^|\/)(?:prometheus|grafana|jmx[-_]\w*-?exporter|postgres\w*|postgis|pgvector|timescaledb(?:-ha)?|mysql|mariadb|mssql\/server|clickhouse(?:-server)?|cockroach|mongo(?:db|-express)?|redis|valkey|memcached|rabbitmq|cassandra|scylla|neo4j|influxdb|minio|elasticsearch|opensearch|kibana|zipkin|nginx|traefik|haproxy|adminer|pgadmin4|keycloak|eureka(?:-server)?)$/;
+
+type RoleFacts = Pick<ComposeService, 'image' | 'environment' | 'ownVariables' | 'hostNames'> & {
+  readonly command: string;
+};
+
+function listOwnVariables(environments: readonly ComposeService['environment'][]): Set<string>[] {
+  const toKey = ([name, { value, unresolved }]: [string, ComposeVariable]): string => `${name}=${value ?? unresolved}`;
+  const holders = Map.groupBy(
+    environments.flatMap((each) => [...each]),
+    toKey,
+  );
+  return environments.map(
+    (each) => new Set([...each].flatMap((entry) => (holders.get(toKey(entry))?.length === 1 ? entry[0] : []))),
+  );
+}
+
+/** `declared` names the services that the project file runs. Only their image or command can make them brokers. */
+export function readComposeServices(files: readonly ComposeFile[], declared: readonly string[] = []): ComposeService[] {
+  const nodes = [...mergeComposeFiles(files)];
+  const environments = nodes.map(([, { children }]) => readEnvironment(children));
+  const own = listOwnVariables(environments);
+  const images = nodes.map(([, { children }]) =>
+    substitute(scalarToText(children.get('image')?.value) ?? '')
+      .replaceAll(/\$\{[^}]*\}/g, '')
+      .replace(/[:@][^/]*$/, ''),
+  );
+  const brokerHosts = nodes.flatMap(([name, { children }], index) =>
+    brokerImage.test(images[index] ?? '') ? readHostNames(name, children) : [],
+  );
+  return nodes.map(([name, { children, skip }], index) => {
     const entryOf = (field: string, key: string) => children.get(field)?.children.get(key)?.value;
     const fields: YamlMapping = {
       ...Object.fromEntries([...children].map(([field, { value }]) => [field, value])),
       healthcheck: scalarToText(entryOf('healthcheck', 'disable')) === 'true' ? [] : entryOf('healthcheck', 'test'),
     };
     const skipAt = (field = '') => children.get(field)?.skip ?? skip;
-    const image = substitute(scalarToText(fields['image']) ?? '')
-      .replaceAll(/\$\{[^}]*\}/g, '')
-      .replace(/[:@][^/]*$/, '');
-    const environment = readEnvironment(children.get('environment'));
+    const image = images[index] ?? '';
+    const environment = environments[index] ?? new Map<string, ComposeVariable>();
+    const ownVariables = own[index] ?? new Set<string>();
+    const hostNames = readHostNames(name, children);
     const hooks = asList(fields['post_start']).map((hook) => commandText(asMapping(hook)['command']));
     const command = [fields['entrypoint'], fields['command']].map(commandText).join(' ').trim();
-    const role = roleOf(image, environment, command);
+    const facts = { image, environment, ownVariables, hostNames, command };
+    const role = roleOf(facts, !declared.includes(name) && hasBrokerVariables(facts, brokerHosts));
     const replicasText = substitute(scalarToText(entryOf('deploy', 'replicas') ?? fields['scale']) ?? '1');
     const parsedReplicas = parseNonNegativeInteger(replicasText);
     if (parsedReplicas === undefined && role === 'broker')
@@ -78,7 +113,7 @@ export function readComposeServices(files: readonly ComposeFile[]): ComposeServi
       if (role === 'broker' || role === 'registry')
         skipAt('ports')(`the port ${text} of service ${name}: it comes from a variable without a default`);
     });
-    const relations = { hostNames: readHostNames(name, children), ...readDependencies(children) };
+    const relations = { hostNames, ownVariables, ...readDependencies(children) };
     return { name, role, image, replicas, environment, ports, script, healthcheck, ...relations, fields, skipAt };
   });
 }
@@ -110,11 +145,26 @@ export function isComposeFile(value: unknown): boolean {
   );
 }
 
-function roleOf(
-  image: string,
-  environment: ReadonlyMap<string, ComposeVariable>,
-  command: string,
-): ComposeService['role'] {
+/**
+ * Whether a service's variables mark it as a broker. They do if it advertises its own name, or sets one of them alone.
+ * `brokerHosts` are the names of the services with a broker's image, whose variables another service may only share.
+ */
+function hasBrokerVariables(facts: RoleFacts, brokerHosts: readonly string[]): boolean {
+  const { image, environment, ownVariables, hostNames } = facts;
+  if (infrastructureImage.test(image)) return false;
+  // Confluent's images require placeholders such as "ignored" even in containers that only run Kafka's tools.
+  const variables = [...environment].filter(
+    ([name, { value }]) => brokerVariable.test(name) && !/^(?:ignored?|unused|none)$/i.test(value ?? ''),
+  );
+  const advertised = variables.flatMap(([name, { value, unresolved }]) =>
+    name.includes('ADVERTISED') ? (value ?? unresolved ?? '').split(/[^\w.-]+/) : [],
+  );
+  if (hostNames.some((name) => advertised.includes(name))) return true;
+  if (brokerHosts.some((name) => advertised.includes(name))) return false;
+  return variables.some(([name]) => ownVariables.has(name));
+}
+
+function roleOf({ image, environment, command }: RoleFacts, isBrokerByVariables: boolean): ComposeService['role'] {
   const valueOf = (name: string) => (environment.get(`KAFKA_${name}`) ?? environment.get(`KAFKA_CFG_${name}`))?.value;
   if (/zookeeper$/.test(image) || (/zookeeper-server-start/.test(command) && !/kafka-server-start/.test(command)))
     return 'zookeeper';
@@ -123,28 +173,26 @@ function roleOf(
     (/karapace/.test(image) && /registry/.test(command))
   )
     return 'registry';
-  const roles = valueOf('PROCESS_ROLES') ?? environment.get('NODE_ROLE')?.value;
-  if (roles === 'controller') return 'controller';
-  // Whether a variable marks the service as a broker. Placeholder values such as "ignored" do not count: Confluent's
-  // images require these variables even in containers that only run Kafka's tools.
-  const isBrokerVariable = ([name, { value }]: [string, ComposeVariable]) =>
-    brokerVariable.test(name) && !/^(?:ignored?|unused|none)$/i.test(value ?? '');
-  if ([...environment].some(isBrokerVariable)) return 'broker';
-  if (/\bredpanda\s+start\b|kafka-server-start/.test(command)) return 'broker';
   // A broker image may also be used to run Kafka's tools. Count the service as a broker only if it has no command, or
   // if its command starts a broker.
-  return brokerImage.test(image) && (command === '' || brokerCommand.test(command)) ? 'broker' : 'other';
+  const startsBroker =
+    /\bredpanda\s+start\b|kafka-server-start/.test(command) ||
+    (brokerImage.test(image) && (command === '' || brokerCommand.test(command)));
+  if (!isBrokerByVariables && !startsBroker) return 'other';
+  return (valueOf('PROCESS_ROLES') ?? environment.get('NODE_ROLE')?.value) === 'controller' ? 'controller' : 'broker';
 }
 
-function readEnvironment(environment: ComposeNode | undefined): Map<string, ComposeVariable> {
+function readEnvironment(fields: ComposeNode['children']): Map<string, ComposeVariable> {
+  const inline = fields.get('environment')?.children ?? new Map<string, ComposeNode>();
   return new Map(
-    [...(environment?.children ?? [])].map(([name, { value: written, skip }]) => {
+    [...(fields.get('env_file')?.children ?? []), ...inline].map(([name, { value: written, skip }]) => {
       const raw = scalarToText(written);
       const isLiteral = raw !== undefined && !/\$[{\w]/.test(substitute(raw.replaceAll('$$', '')));
       const text = substitute(raw ?? '')
         .trim()
         .replace(/^(["'])(.*)\1$/s, '$2');
-      return [name, isLiteral ? { value: text, skip } : { value: null, unresolved: text, skip }];
+      const value = isLiteral ? { value: text } : { value: null, unresolved: text };
+      return [name, { ...value, isFromFile: !inline.has(name), skip }];
     }),
   );
 }

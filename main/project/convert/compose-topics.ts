@@ -2,7 +2,7 @@
 // that create or change a topic. Scripts are only searched as text, never run.
 
 import { findVariableUse } from './compose-images.ts';
-import type { ComposeService } from './compose-services.ts';
+import { brokerImage, type ComposeService } from './compose-services.ts';
 import type { SkippedItemReporter, RawTopicDefinition } from './conversion.ts';
 import { simplifyScript } from './shell-script.ts';
 
@@ -16,14 +16,23 @@ export function findComposeTopics(service: ComposeService): RawTopicDefinition[]
 
 /** The shell's own words, which can precede a command. */
 const shellPrefix = /^(?:["'(){}!\s]|(?:\S*\/)?(?:ba)?sh\b|-\w+\b|(?:if|then|else|until|while|do|exec)\b)+/;
-/** Commands that wait, print or call a tool whose unconverted uses have notes of their own. */
+/** Commands that wait or print, and the tools for topics, whose unconverted uses have notes of their own. */
 const harmlessCommand =
-  /^(?:$|#|\w+=[^\s$`]*$|(?:\S*\/)?(?:kafka-(?:topics|configs|broker-api-versions)|rpk|cub|nc|echo|printf|sleep|set|true|exit|for|done|fi)\b)/;
+  /^(?:$|#|\w+=(?:"[^"]*"|'[^']*'|\S*)$|\[\[? |(?:\S*\/)?(?:kafka-(?:topics|broker-api-versions|cluster)|cub|nc|echo|printf|grep|seq|test|sleep|tail|set|true|break|exit|for|done|fi)(?![\w-])|(?:\S*\/)?kafka-configs.*--(?:describe|topic|entity-type[ =]topics)\b|(?:\S*\/)?rpk\b.*\b(?:topic (?:create|alter-config|list|describe)|cluster (?:info|health|metadata|status))\b)/;
+/** Another service may wait for a file that a job writes. */
+const fileRedirection = />\s*["']?(?!\/(?:dev|tmp)\/)[/$]/;
 
 /** Whether nothing is lost if the cluster creates the service's topics, and the service itself never runs. */
-export function onlyManagesTopics({ script, fields }: ComposeService): boolean {
-  if ('extends' in fields || ('build' in fields && script === '')) return false;
-  const commands = script.replaceAll(/\\\n|\d?>&\d/g, ' ').split(/\n(?!\s*--)|[;&|]/);
+export function onlyManagesTopics({ script, fields, environment }: ComposeService): boolean {
+  if ('extends' in fields || 'pre_start' in fields || ('build' in fields && script === '')) return false;
+  if (fileRedirection.test(script)) return false;
+  const variables = [...environment].flatMap(([name, { value }]) => (value === null ? [] : [[name, value] as const]));
+  const substitutions = [...script.matchAll(/\$\((?!\()([^()]*)\)/g)].map(([, inner = '']) => inner);
+  const simplified = simplifyScript(script, new Map(variables));
+  if (simplified === null) return false;
+  // A message can contain the signs that separate commands.
+  const text = [simplified, ...substitutions].join('\n').replaceAll(/\becho(?: -\w+)? (?:"[^"`]*"|'[^']*')/g, 'echo');
+  const commands = text.replaceAll(/\d?>&\d|&>/g, ' ').split(/[\n;&|`]/);
   return commands.every((command) => harmlessCommand.test(command.replace(shellPrefix, '').trim()));
 }
 
@@ -31,9 +40,13 @@ export function onlyManagesTopics({ script, fields }: ComposeService): boolean {
  * Parses the KAFKA_CREATE_TOPICS or CREATE_TOPICS variable of the wurstmeister and Debezium Docker images. Each entry
  * has the form `NAME:PARTITIONS:REPLICAS[:CLEANUP_POLICY]`.
  */
-function topicsOfVariable({ role, image, environment }: ComposeService): RawTopicDefinition[] {
+function topicsOfVariable({ role, image, environment, ownVariables }: ComposeService): RawTopicDefinition[] {
   // A service that is not a broker runs a script of its own, which may read the variable whatever its image is.
-  const isRead = (name: string) => role !== 'broker' || findVariableUse(image, name).kind === 'setting';
+  // If it only shares the variable, it can be any service, such as a migration.
+  const isRead = (name: string): boolean =>
+    role === 'broker'
+      ? findVariableUse(image, name).kind === 'setting'
+      : ownVariables.has(name) || brokerImage.test(image);
   const [variable] = ['KAFKA_CREATE_TOPICS', 'CREATE_TOPICS']
     .filter(isRead)
     .flatMap((name) => environment.get(name) ?? []);

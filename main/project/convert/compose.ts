@@ -16,11 +16,17 @@ import {
   type Listener,
 } from './compose-listeners.ts';
 import type { ComposeFile } from './compose-merge.ts';
-import { assignComposeRoles, mentionsAddress, type ComposeRoles } from './compose-roles.ts';
-import { readComposeServices, type ComposeService } from './compose-services.ts';
+import { assignComposeRoles, mentionsAddress, namesCluster, type ComposeRoles } from './compose-roles.ts';
+import { infrastructureImage, readComposeServices, type ComposeService } from './compose-services.ts';
 import { brokerSettingsOf, convertBrokerSettings, type ComposeBroker } from './compose-settings.ts';
-import { findComposeTopics, onlyManagesTopics } from './compose-topics.ts';
-import { asMapping, parseNonNegativeInteger, parseConfigValues, type RawTopicDefinition } from './conversion.ts';
+import { findComposeTopics } from './compose-topics.ts';
+import {
+  asList,
+  asMapping,
+  parseNonNegativeInteger,
+  parseConfigValues,
+  type RawTopicDefinition,
+} from './conversion.ts';
 
 export type DockerComposeConversion = {
   /** Null if no service runs a broker. */
@@ -38,15 +44,11 @@ const highestFirstPort = 65_535 - 2 * metricsPortOffset;
 
 export function convertDockerComposeToProject(files: readonly ComposeFile[]): DockerComposeConversion {
   const services = readComposeServices(files);
-  for (const { document, skipAtLine } of files.filter((file) => 'include' in asMapping(file.document.value)))
-    skipAtLine(document.lineOf(['include']))(
-      'include: an included file is read only if you name it as a further source',
-    );
   const roles = assignComposeRoles(services);
   // Without a broker to replace, or in the first format of Compose files, the services cannot be run.
   const canRun =
     services.some(({ role }) => role === 'broker') &&
-    files.some((file) => 'services' in asMapping(file.document.value));
+    files.some((file) => ['services', 'include'].some((key) => key in asMapping(file.document.value)));
   const clients = canRun ? services.filter(({ name }) => roles.clients.includes(name)) : [];
   const needed = listNeededNames(
     clients.filter((each) => !isOptional(each)),
@@ -59,11 +61,11 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
     const found = findComposeTopics(service);
     if (roles.scripts.includes(name))
       skipAt()(`service ${name}: it may create topics with a script, which is not read; add them to topics`);
+    else if (roles.keptJobs.includes(name)) skipAt()(describeKeptJob(name, needed.has(name)));
     else if (clients.includes(service) || roles.tools.includes(name)) return found;
     else if (found.length === 0 && isUnrelated(service))
-      (canRun && 'env_file' in service.fields ? unknown : unrelated).push(name);
-    else if (roles.replaced.get(name) !== 'topic-creator' || !onlyManagesTopics(service))
-      reportUnread(service, found.length > 0);
+      (canRun && mayBeClient(service, roles) ? unknown : unrelated).push(name);
+    else if (roles.replaced.get(name) !== 'topic-creator') reportUnread(service, found.length > 0);
     return found;
   });
   const brokers = services
@@ -84,6 +86,18 @@ export function convertDockerComposeToProject(files: readonly ComposeFile[]): Do
   const undeclared = { optional, unknown, tools, unrelated: unrelated.filter((name) => !needed.has(name)) };
   return { cluster, topics, serviceNames, declared, presumedClients, undeclared };
 }
+
+const describeKeptJob = (name: string, isNeeded: boolean): string =>
+  isNeeded
+    ? `service ${name}: it does more than create topics, so it still runs; its topics exist by then, so create them with --if-not-exists`
+    : `service ${name}: its topics are converted, but its other commands run only if a declared service depends on it`;
+
+const hasUnreadVariables = ({ fields }: ComposeService): boolean => asList(fields['env_file']).length > 0;
+
+const mayBeClient = (service: ComposeService, roles: ComposeRoles): boolean =>
+  'env_file' in service.fields &&
+  !infrastructureImage.test(service.image) &&
+  (hasUnreadVariables(service) || namesCluster(service, roles));
 
 /** Lists the services that start together with the declared ones. */
 function listNeededNames(
@@ -108,7 +122,8 @@ const isUnrelated = ({ role, fields }: ComposeService): boolean =>
  * Warns about the parts of a Docker Compose service that the conversion ignores, such as a broker's `volumes` or the
  * settings of a ZooKeeper service.
  */
-function reportUnread({ name, role, fields, script, skipAt }: ComposeService, createsTopics: boolean): void {
+function reportUnread(service: ComposeService, createsTopics: boolean): void {
+  const { name, role, fields, script, skipAt } = service;
   const hasImage = ['image', 'build', 'extends'].some((key) => key in fields);
   const reasons = {
     zookeeper:
@@ -120,9 +135,11 @@ function reportUnread({ name, role, fields, script, skipAt }: ComposeService, cr
   };
   if (createsTopics) reasons.other = 'its topics are converted, but its other commands are not';
   if (role !== 'broker' && role !== 'registry') skipAt()(`service ${name}: ${reasons[role]}`);
-  if ('extends' in fields) skipAt('extends')(`extends of service ${name}: other files are not read`);
+  if ('extends' in fields)
+    skipAt('extends')(`extends of service ${name}: its base was not found in a local file`, 'unread-file');
   if (role !== 'broker') return;
-  for (const key of ['env_file', 'volumes', 'configs'].filter((each) => each in fields)) {
+  if (hasUnreadVariables(service)) skipAt('env_file')(`env_file of service ${name}: a file was not found`);
+  for (const key of ['volumes', 'configs'].filter((each) => each in fields)) {
     skipAt(key)(`${key} of service ${name}: other files are not read`);
   }
   if (script !== '') skipAt('command')(`the command of service ${name}: scripts are never run`);

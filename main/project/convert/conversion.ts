@@ -10,8 +10,8 @@ import { topicNamePattern, type ProjectFileTopic } from '../project-file.ts';
  */
 export type SkippedItemReporter = (message: string, subject?: NoteSubject) => void;
 
-/** Marks the notes that the app's dialog leaves out, or that no longer apply once the cluster has three brokers. */
-export type NoteSubject = 'internal-topic' | 'internal-replicas' | 'replicas';
+/** Marks the notes that the app's dialog leaves out, that no longer apply to three brokers, or that name a missing file. */
+export type NoteSubject = 'internal-topic' | 'internal-replicas' | 'replicas' | 'unread-file';
 
 /** A topic as it is defined in a compose or Strimzi file. Its values are unvalidated strings. */
 export type RawTopicDefinition = {

@@ -6,7 +6,9 @@ import { maxProjectFileLength } from '../../contract/project-source.ts';
 import { parseYamlDocuments } from '../../serde/yaml/yaml-documents.ts';
 import { InvalidFileError } from '../../serde/yaml/yaml-file.ts';
 import type { FileProblem } from '../../core/text/file-problems.ts';
-import { listComposePaths, type ComposeSource } from './compose-paths.ts';
+import { mergeComposeFiles } from './compose-merge.ts';
+import { isSamePath, toProjectPaths, type ComposeWorkplace } from './compose-paths.ts';
+import { ComposeReader, type ParsedComposeFile } from './compose-reader.ts';
 import { isComposeFile, substitute } from './compose-services.ts';
 import { convertDockerComposeToProject, type DockerComposeConversion } from './compose.ts';
 import {
@@ -29,6 +31,8 @@ export type ConversionOptions = {
   readonly directory?: string;
   /** If true, a cluster of one or two brokers gets three, and three replicas of every topic. */
   readonly grows?: boolean;
+  /** Reads the files that the sources refer to. Without it, they can refer only to each other. */
+  readonly read?: ComposeWorkplace['read'];
 };
 
 export type FileConversion = ProjectConversionResult & {
@@ -37,6 +41,8 @@ export type FileConversion = ProjectConversionResult & {
   /** The entries of `skipped` that are not about Kafka's internal topics. */
   readonly mainNotes: readonly string[];
 };
+
+type ComposeSource = ParsedComposeFile & { readonly where: string };
 
 type Note = {
   readonly file: number;
@@ -66,8 +72,8 @@ const undeclaredReasons = [
   ['optional', 'Compose starts it only on request', 'services that Compose starts only on request'],
   [
     'unknown',
-    'its env_file is not read, so it may use the broker',
-    'services that may use the broker through an env_file, which is not read',
+    'it may use the broker through a shared or missing env_file',
+    'services that may use the broker through a shared or missing env_file',
   ],
   ['tools', 'it is a tool for Kafka', 'tools for Kafka'],
   ['unrelated', 'it is not a broker or a client of one', 'services that are not brokers or their clients'],
@@ -89,6 +95,15 @@ function findComposeName(sources: readonly ComposeSource[]): string | null {
   return name === undefined || substitute(name).includes('$') ? null : substitute(name);
 }
 
+/** Compose reads an included file by itself, and relative to its own folder. So such a file is not merged a second time. */
+function convertComposeSources(named: readonly ComposeSource[], createReader: () => ComposeReader) {
+  const scout = createReader();
+  for (const file of named) mergeComposeFiles(scout.openProject([{ ...file, skipAtLine: () => () => undefined }]));
+  const composeFiles = named.filter(({ where }) => !scout.isIncluded(where));
+  const files = createReader().openProject(composeFiles);
+  return { composeFiles, compose: convertDockerComposeToProject(files) };
+}
+
 /** Throws InvalidFileError if a file is invalid, and ClusterError if the files define neither a broker nor a topic. */
 export function convertFilesToProjectFile(
   sources: readonly SourceFile[],
@@ -96,10 +111,9 @@ export function convertFilesToProjectFile(
 ): FileConversion {
   const skipped: Note[] = [];
   const resourceTopics: RawTopicDefinition[] = [];
-  const composeFiles: ComposeSource[] = [];
+  const named: ComposeSource[] = [];
   let topicsBeforeCompose = 0;
-  let hasInclude = false;
-  for (const [file, { where, text }] of sources.entries()) {
+  const parse = (where: string, text: string, file = sources.length): ParsedComposeFile[] => {
     const toError = (problems: readonly FileProblem[]) => new SourceFileError(`${where} can't be converted`, problems);
     if (text.length > maxProjectFileLength)
       throw toError([{ path: [], message: `it has more than ${maxProjectFileLength} characters` }]);
@@ -107,18 +121,30 @@ export function convertFilesToProjectFile(
       (line: number): SkippedItemReporter =>
       (message, subject) =>
         void skipped.push({ file, line, subject, text: toOneLine(`${where}, line ${line}: ${message}`) });
-    for (const document of parseYamlDocuments(text, toError)) {
+    return parseYamlDocuments(text, toError).map((document) => ({ document, skipAtLine }));
+  };
+  for (const [file, { where, text }] of sources.entries()) {
+    for (const { document, skipAtLine } of parse(where, text, file)) {
       const root = asMapping(document.value);
-      hasInclude ||= 'include' in root;
-      if ('kind' in root || !isComposeFile(root)) {
+      // An override may have no services, and change only a volume or a network.
+      const isOverride = named.length > 0 && ['name', 'volumes', 'networks', 'version'].some((key) => key in root);
+      if ('kind' in root || !(isOverride || isComposeFile(root))) {
         for (const topic of findResourceTopics(document, skipAtLine)) resourceTopics.push(topic);
         continue;
       }
-      if (composeFiles.length === 0) topicsBeforeCompose = resourceTopics.length;
-      composeFiles.push({ where, document, skipAtLine });
+      if (named.length === 0) topicsBeforeCompose = resourceTopics.length;
+      named.push({ where, document, skipAtLine });
     }
   }
-  const compose = convertDockerComposeToProject(composeFiles);
+  const read = (path: string) => sources.find(({ where }) => isSamePath(where, path))?.text ?? options.read?.(path);
+  const { composeFiles, compose } = convertComposeSources(
+    named,
+    () =>
+      new ComposeReader(
+        (path) => read(path) ?? null,
+        (where, text) => parse(where, text)[0],
+      ),
+  );
   const { cluster, topics: composeTopics, serviceNames: services } = compose;
   if (cluster === null) composeFiles[0]?.skipAtLine(1)('the cluster: no service was recognized as a broker');
   // The first definition of a topic wins, so the topics keep the order of their files.
@@ -126,16 +152,20 @@ export function convertFilesToProjectFile(
   if (cluster === null && topics.length === 0) {
     const files = sources.map(({ where }) => where).join(', ');
     const found = services.length === 0 ? 'there are no compose services' : `the services are ${services.join(', ')}`;
-    const advice = hasInclude
-      ? 'include is not followed, so name each included file as a further source'
-      : '"highwater init" without --from writes a starter file';
+    const unread = skipped.find(({ subject }) => subject === 'unread-file');
+    const advice = unread === undefined ? '"highwater init" without --from writes a starter file' : `${unread.text}; fix that path, or name each included file as a further source`;
     throw new ClusterError('NOTHING_TO_CONVERT', `found no Kafka broker and no topic in ${files}: ${found}`, advice);
   }
   const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);
   const brokers = cluster?.brokers ?? Math.min(brokersMax, Math.max(defaultBrokers, ...replicas));
   const converted = convertToProjectFileTopics(topics, brokers);
   const paths =
-    Object.keys(compose.declared).length === 0 ? [] : listComposePaths(composeFiles, options.directory ?? '.');
+    Object.keys(compose.declared).length === 0
+      ? []
+      : toProjectPaths(
+          composeFiles.map(({ where }) => where),
+          options.directory ?? '.',
+        );
   const file = {
     cluster: cluster ?? { brokers },
     topics: Object.keys(converted).length === 0 ? undefined : converted,
