@@ -31,13 +31,15 @@ const controllersOption = valueOption(
   'number of dedicated controllers, with ids from 101 (default 0: the brokers are also the controllers)',
 );
 
+const replaceContainersOption = flagOption('lets a Compose service replace a container that you have created');
+
 const upOptions = {
   file: valueOption(
     'FILE',
     'a project file (highwater.yaml) with settings, topics, schemas, seeds, services, users and ACLs',
   ),
   yes: flagOption(
-    "lets the project file reach outside its cluster, shorten the retention of records, take over another project's cluster, or replace your containers",
+    "lets the project file reach outside its cluster, shorten the retention of records, or take over another project's cluster",
   ),
   services: flagOption("runs the commands of the project file's services, without a question"),
   'no-services': flagOption('starts none of them (the default, except for up)'),
@@ -125,7 +127,7 @@ export const commands = {
           'the services of --file once you have accepted their commands, which --yes does too.',
       ],
     ],
-    options: upOptions,
+    options: { ...upOptions, 'replace-containers': replaceContainersOption },
   },
   app: {
     task: 'run',
@@ -179,6 +181,7 @@ export const commands = {
     options: {
       follow: flagOption('logs: keeps printing new lines'),
       yes: flagOption('accepts new or changed commands without a question'),
+      'replace-containers': replaceContainersOption,
       ...localClusterOptions,
       json: jsonOption,
     },

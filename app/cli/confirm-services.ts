@@ -21,6 +21,12 @@ export async function askAboutServices(
   return answer === null ? null : /^y(?:es)?$/i.test(answer.trim());
 }
 
+/** Returns true if the options accept a question. `--yes` accepts only commands, because a replacement deletes files. */
+export const findScriptedAnswer = (
+  { replacesContainers }: { readonly replacesContainers?: true },
+  values: { readonly yes?: true; readonly 'replace-containers'?: true },
+): true | undefined => (replacesContainers && !values['replace-containers'] ? undefined : values.yes);
+
 /** Returns whether `up` may start the services, and prints the reason if it may not. */
 export async function confirmServicesOfUp(
   io: Pick<CommandConsole, 'ask' | 'note'>,

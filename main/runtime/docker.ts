@@ -11,6 +11,8 @@ export type CleanupStep = { readonly command: readonly string[] } & (
 export type Docker = {
   /** The system on which the command runs. Only on Linux can the engine run there too. */
   readonly platform: string;
+  /** The variables that the command inherits, and that Compose puts into its files. */
+  readonly variables: Readonly<Record<string, string | undefined>>;
   /** Resolves with the standard output. Rejects with a sentence that has the engine's own reason. */
   query(words: readonly string[], options?: { readonly timeoutMs?: number }): Promise<string>;
   /** Starts a command that can run for any length of time. */

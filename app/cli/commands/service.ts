@@ -4,7 +4,7 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import type { SupervisorConnection } from '../../../main/cluster/supervisor/control-client.ts';
 import type { DeclaredService } from '../../../main/contract/declared-services.ts';
 import { commands, type ArgumentsOf } from '../command-table.ts';
-import { askAboutServices } from '../confirm-services.ts';
+import { askAboutServices, findScriptedAnswer } from '../confirm-services.ts';
 import { createStdioConsole, printResult, type CommandConsole } from '../console.ts';
 import { formatServiceLine, formatServiceTable } from '../output/services.ts';
 import { escapeControlCharacters } from '../output/terminal.ts';
@@ -15,6 +15,7 @@ import { locateClusterOfProject } from '../target/project-cluster.ts';
 import { unknownSubcommandError, UsageError } from '../usage.ts';
 
 const verbs = ['list', 'start', 'stop', 'restart', 'logs'];
+const replacementAdvice = 'add --yes and --replace-containers to allow that, or run the command in a terminal';
 
 type Context = {
   readonly connection: SupervisorConnection;
@@ -54,10 +55,13 @@ async function start(endpoint: 'services.start' | 'services.restart', context: C
   const { connection, parsed, io, names } = context;
   let outcome = await connection.request(endpoint, { names });
   if (outcome.question !== null) {
-    const answer = parsed.values.yes ?? (await askAboutServices(io, outcome.question, parsed.values));
+    const { question } = outcome;
+    const answer = findScriptedAnswer(question, parsed.values) ?? (await askAboutServices(io, question, parsed.values));
     if (answer === false) throw new UsageError('nothing was started: the answer was not "yes"');
+    if (answer === null && question.replacesContainers)
+      throw new UsageError(`nothing was started: a container of yours would be replaced; ${replacementAdvice}`);
     if (answer === null) throw new UsageError(`nothing was started: a command is not accepted yet; ${consentAdvice}`);
-    outcome = await connection.request(endpoint, { names, token: outcome.question.token });
+    outcome = await connection.request(endpoint, { names, token: question.token });
   }
   if (outcome.question !== null) {
     const message = 'nothing was started, because a command changed while the question was open';

@@ -140,7 +140,8 @@ async function confirmServices({ declaredServices, directory }: Engine, parsed: 
 async function startServices({ declaredServices }: Engine, { values }: ArgumentsOf<'up'>): Promise<void> {
   const { askAboutServices } = await import('../confirm-services.ts');
   await declaredServices.startWithConsent(
-    async (question) => values.yes ?? (await askAboutServices(createStdioConsole(), question, values)) === true,
+    async (question) =>
+      values['replace-containers'] ?? (await askAboutServices(createStdioConsole(), question, values)) === true,
   );
 }
 

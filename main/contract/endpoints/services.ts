@@ -21,7 +21,7 @@ export const serviceEndpointInputs = {
 
 export type ServiceStartOutcome = {
   /** Set if the user has yet to accept a command. Nothing was then started or stopped. */
-  readonly question: RiskQuestion | null;
+  readonly question: (RiskQuestion & { readonly replacesContainers?: true }) | null;
   readonly services: readonly DeclaredService[];
 };
 

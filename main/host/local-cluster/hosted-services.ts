@@ -223,7 +223,10 @@ export class HostedServices {
       allowsExternal: launch.containers?.allowsExternal === true,
     });
     const consent = new ServiceConsent(directory, runtime.disk);
-    const declare = (services: readonly ProjectService[]) => supervisor.declaredServices.declare(services);
+    const declare = (services: readonly ProjectService[]) => {
+      site.declare(services);
+      return supervisor.declaredServices.declare(services);
+    };
     const manager = new ServiceManager({ site, consent, pushes, declare, onLine: launch.onServiceLine });
     this.#manager = manager;
     return { manager, consent, close: () => manager.close().finally(() => site.close()) };

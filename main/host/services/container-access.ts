@@ -13,6 +13,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { brokerEngineNameOf } from '../../core/settings/broker-engine.ts';
 import { containerBindAddress } from '../../runtime/node/connection-gate.ts';
 import { Relay } from '../../runtime/node/relay.ts';
+import { isLocalAddress } from '../../runtime/node/shared-ports.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 
 export type ContainerNetwork = {
@@ -22,13 +23,20 @@ export type ContainerNetwork = {
   readonly gateways: readonly string[];
 };
 
+type Instance = { readonly name: string; readonly instance: number };
+
+/** An `absent` gateway is no address of this machine. While it is `opening`, one of its old ports is not bound yet. */
+export type GatewayState =
+  | { readonly kind: 'open' | 'opening' | 'absent' }
+  | { readonly kind: 'taken'; readonly port: number };
+
 export type OldAddress = {
   /** The address of this machine at which the old host name arrives. */
   readonly host: string;
   readonly port: number;
   readonly to: 'brokers' | 'registry';
   /** Resolves with the instance that has an IP address, or with null if it is not known. */
-  readonly identify?: (peerAddress: string) => Promise<{ readonly name: string; readonly instance: number } | null>;
+  readonly identify?: (peerAddress: string) => Promise<Instance | null>;
 };
 
 type AccessOptions = {
@@ -75,13 +83,13 @@ export class ContainerAccess {
 
   /**
    * Returns one address that leads an instance to its own port on any running broker. It is for a setting that cannot
-   * hold a list. Call it after `open`. Throws ClusterError.
+   * hold a list. The dependencies share the address of null. Call it after `open`. Throws ClusterError.
    */
-  singleAddress(name: string, instance: number): Promise<string> {
+  singleAddress(owner: Instance | null): Promise<string> {
     return this.#enqueue(async () => {
       const { hostName } = assertDefined(this.#network, 'the network of the containers');
-      const id = instanceIdOf(name, instance);
-      const identify = () => Promise.resolve({ name, instance });
+      const id = owner === null ? sharedInstanceId : instanceIdOf(owner.name, owner.instance);
+      const identify = () => Promise.resolve(owner);
       const port = this.#singlePorts.get(id) ?? (await this.#forwardFreePort({ to: 'brokers', identify }));
       this.#singlePorts.set(id, port);
       return `${hostName}:${port}`;
@@ -91,6 +99,14 @@ export class ContainerAccess {
   /** Serves an old address, such as `kafka:9092`. Resolves with null, or with the reason why its port cannot be used. */
   forward(address: OldAddress): Promise<string | null> {
     return this.#enqueue(() => this.#forward(address));
+  }
+
+  async inspect(gateway: string): Promise<GatewayState> {
+    if (!(await isLocalAddress(gateway))) return { kind: 'absent' };
+    const relays = [...this.#relays.values()].filter(({ address }) => address.host === gateway);
+    const taken = relays.find(({ relay }) => relay.state === 'taken');
+    if (taken !== undefined) return { kind: 'taken', port: taken.address.port };
+    return { kind: relays.every(({ relay }) => relay.state === 'open') ? 'open' : 'opening' };
   }
 
   close(): Promise<void> {

@@ -6,6 +6,7 @@ import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import { externalBootstrapServers, portsOf } from '../../cluster/supervisor/topology.ts';
 import { listPlaceholders } from '../../drills/program-under-test/placeholders.ts';
+import type { ProjectService } from '../../project/project.ts';
 import {
   addHighwaterCommand,
   listInheritedVariables,
@@ -17,6 +18,7 @@ import { replaceShell } from '../../runtime/node/replace-shell.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { findCommandAddresses } from './command-addresses.ts';
+import { findComposeUp } from './compose/compose-command.ts';
 import { ContainerSite } from './compose/container-site.ts';
 import { ContainerAccess } from './container-access.ts';
 import { lineLengthMax } from './service-output.ts';
@@ -39,11 +41,15 @@ const optionalPlaceholders = new Map([
   ['external', '--advertise'],
 ]);
 
-export function createLocalSite(options: LocalSiteOptions): ServiceSite & { close(): Promise<void> } {
+export function createLocalSite(
+  options: LocalSiteOptions,
+): ServiceSite & { declare(services: readonly ProjectService[]): void; close(): Promise<void> } {
   const { runtime, supervisor, brokerScript } = options;
   const dataDir = options.directory.path;
+  const listOwnPorts = () => supervisor.topology.brokers.flatMap(portsOf);
   const containers = new ContainerSite({
     ...options,
+    listOwnPorts,
     docker: createNodeDocker(lineLengthMax, options.directory.file('compose/watchdog.pid')),
     access: new ContainerAccess({ runtime, supervisor }),
     addressOf: (name, instance) => supervisor.declaredServices.addressOf(name, instance),
@@ -63,11 +69,12 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
     const optional = { ...(registry && { registry }), ...(secured && { secured }), ...(external && { external }) };
     return { bootstrap, data: dataDir, port, instance: String(instance), ...optional };
   };
+  let composeVariables: Readonly<Record<string, string>> = {};
   const completeEnvironment = (env: Readonly<Record<string, string>>): NodeJS.ProcessEnv => {
     // A service that inherited ELECTRON_RUN_AS_NODE could not start an Electron app.
     const { ELECTRON_RUN_AS_NODE: _, ...inherited } = listInheritedVariables();
     // Python holds its output back while it writes to a pipe, and loses it in a crash.
-    const variables = { PYTHONUNBUFFERED: '1', ...inherited, ...env };
+    const variables = { PYTHONUNBUFFERED: '1', ...inherited, ...composeVariables, ...env };
     return addHighwaterCommand(variables, dataDir, locateCliScript(brokerScript));
   };
   return {
@@ -75,13 +82,13 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & { clos
     programs: nodeProgramLauncher({ completeEnvironment, lineLengthMax }),
     containers,
     valuesOf,
-    async findInherited(service) {
-      if (service.compose !== undefined) return [];
-      return findCommandAddresses(service, supervisor.topology.brokers.flatMap(portsOf));
-    },
+    findInherited: async (service) => findCommandAddresses(service, listOwnPorts()),
+    declare: (services) => void (composeVariables = containers.listVariables(services)),
     async prepare({ name, command, directory, env, instances }) {
       if (!runtime.disk.isDirectory(directory))
         throw new ClusterError('SERVICE_NOT_STARTED', `The folder ${directory} does not exist.`);
+      const refusal = findComposeUp({ name, command }, options.isTemporary && !options.allowsExternal);
+      if (refusal !== null) throw new ClusterError('SERVICE_NOT_STARTED', refusal);
       for (const placeholder of listPlaceholders([command, Object.values(env)].flat())) {
         const need = optionalPlaceholders.get(placeholder);
         if (need !== undefined && !(placeholder in valuesOf(name, 1)))

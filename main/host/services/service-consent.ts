@@ -8,7 +8,7 @@ import type { RiskQuestion } from '../../contract/workspace-views.ts';
 import type { ProjectService, ServiceCheck } from '../../project/project.ts';
 import { digest } from '../../project/risk-review.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { digestComposeFiles } from './compose/compose-files.ts';
+import { describeOmittedFiles, digestComposeFiles } from './compose/compose-files.ts';
 
 const fileName = 'accepted-services.json';
 const recordSchema = v.object({ accepted: v.array(v.string()) });
@@ -35,7 +35,7 @@ export class ServiceConsent {
     const pending = services.filter((_, index) => !accepted.has(keys[index] ?? ''));
     if (pending.length === 0) return null;
     const token = digest(keys.filter((key) => !accepted.has(key)));
-    return { risks: [...pending.map(describeService), ...describeComposeFiles(pending)], token };
+    return { risks: [...pending.map(describeService), ...describeComposeFiles(this.#disk, pending)], token };
   }
 
   accept(services: readonly ProjectService[]): void {
@@ -85,11 +85,11 @@ export const formatCommand = ({ command, compose }: Pick<ProjectService, 'comman
   return revealHidden(typeof words === 'string' ? words : words.map(quote).join(' '));
 };
 
-function describeComposeFiles(services: readonly ProjectService[]): string[] {
+function describeComposeFiles(disk: Disk, services: readonly ProjectService[]): string[] {
   const files = [...new Set(services.flatMap(({ compose }) => compose?.files ?? []))];
   if (files.length === 0) return [];
   const sentence = `Docker Compose builds and starts these containers and their dependencies from ${files.join(' and ')}, which can mount any folder and run any program`;
-  return [revealHidden(sentence)];
+  return [sentence, describeOmittedFiles(disk, files) ?? []].flat().map(revealHidden);
 }
 
 function describeService(service: ProjectService): string {

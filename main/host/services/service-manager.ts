@@ -41,7 +41,10 @@ const namesOf = (services: readonly { readonly name: string }[]): string[] => se
 
 const isComposeService = (service: ProjectService): service is ComposeService => service.compose !== undefined;
 
-function addReplacements(question: RiskQuestion | null, replaced: readonly Container[]): RiskQuestion | null {
+function addReplacements(
+  question: RiskQuestion | null,
+  replaced: readonly Container[],
+): ServiceStartOutcome['question'] {
   if (replaced.length === 0) return question;
   const risks = replaced.map(
     ({ Name, State }) =>
@@ -50,6 +53,7 @@ function addReplacements(question: RiskQuestion | null, replaced: readonly Conta
   return {
     risks: [...risks, ...(question?.risks ?? [])],
     token: digest([question?.token, ...replaced.map(({ Id }) => Id).toSorted()]),
+    replacesContainers: true,
   };
 }
 
@@ -113,9 +117,7 @@ export class ServiceManager {
     await this.requireOwnCluster(wanted);
     const inContainers = named.filter(isComposeService);
     const replaced =
-      inContainers.length === 0
-        ? []
-        : ((await site.containers?.listReplaced(inContainers, services.filter(isComposeService))) ?? []);
+      inContainers.length === 0 ? [] : ((await site.containers?.listReplaced(inContainers, services)) ?? []);
     const ofCommands = consent.ask(named);
     const question = addReplacements(ofCommands, replaced);
     if (question !== null && question.token !== token) return { question, services: this.list() };
@@ -128,9 +130,14 @@ export class ServiceManager {
 
   /** Lists the inherited variables through which the services could change data outside this cluster. */
   async findInherited(services: readonly ProjectService[]): Promise<ServiceAddress[]> {
+    const { site } = this.#options;
+    const all = [...services, ...this.definitions.filter(({ name }) => !namesOf(services).includes(name))];
     const found = services.map(async (service) => {
-      const addresses = (await this.#options.site.findInherited?.(service)) ?? [];
-      return addresses.map((each) => ({ ...each, service: service.name }));
+      const isActive = this.#runners.get(service.name)?.isIdle === false;
+      const addresses = await (service.compose === undefined
+        ? site.findInherited?.(service)
+        : site.containers?.findInherited(service, all, isActive));
+      return (addresses ?? []).map((each) => ({ ...each, service: service.name }));
     });
     return (await Promise.all(found)).flat();
   }
@@ -262,6 +269,7 @@ export class ServiceManager {
       site: { ...site, prepare },
       peers: {
         find: (name) => this.#runners.values().find(({ definition }) => definition.compose?.service === name)?.view,
+        list: () => this.definitions,
         start: (name) => this.startAccepted([name]),
         isAccepted: (each) => this.#options.consent.ask([each]) === null,
       },

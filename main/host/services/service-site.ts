@@ -1,7 +1,7 @@
 // The interface through which services reach their machine. It is implemented in local-site.ts.
 
 import type { PlaceholderValues } from '../../drills/program-under-test/placeholders.ts';
-import type { CommandService, ProjectService } from '../../project/project.ts';
+import type { CommandService } from '../../project/project.ts';
 import type { ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ContainerSite } from './compose/container-site.ts';
@@ -14,9 +14,9 @@ export type ServiceSite = {
   /** Resolves with the words of the command. Rejects with a complete sentence if the service cannot be started. */
   prepare(service: CommandService): Promise<readonly string[]>;
   /** Absent on a site whose programs inherit no variables. */
-  findInherited?(service: ProjectService): Promise<readonly InheritedAddress[]>;
+  findInherited?(service: CommandService): Promise<readonly InheritedAddress[]>;
   /** Absent on a site that cannot run containers. */
-  readonly containers?: Pick<ContainerSite, 'prepare' | 'listReplaced' | 'allowReplacing'>;
+  readonly containers?: Pick<ContainerSite, 'prepare' | 'findInherited' | 'listReplaced' | 'allowReplacing'>;
   /** With `isOutside`, the values are for a command that runs on this machine, beside the instance's container. */
   valuesOf(name: string, instance: number, isOutside?: boolean): PlaceholderValues;
   markStarted(name: string, instance: number, pid: number): void;

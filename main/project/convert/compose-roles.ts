@@ -45,8 +45,11 @@ const kafkaVariable = /KAFKA|REDPANDA|BOOTSTRAP_?SERVERS?/i;
 const creatorName =
   /(?:create|make|init|setup)[-_]?(?:kafka[-_]?)?topics?\b|topics?[-_]?(?:init|setup|creat)|kafka[-_]?(?:init|setup)|(?:init|setup)[-_]?kafka/i;
 
-const isTool = ({ image, ownVariables }: ComposeService): boolean =>
-  toolImage.test(image) || ownVariables.keys().some((name) => toolVariable.test(name));
+const isTool = ({ image, environment, ownVariables }: ComposeService): boolean =>
+  toolImage.test(image) ||
+  environment
+    .entries()
+    .some(([name, { isFromFile }]) => toolVariable.test(name) && (ownVariables.has(name) || isFromFile !== true));
 
 /** Whether one of a service's settings has one of the addresses. */
 export function mentionsAddress(

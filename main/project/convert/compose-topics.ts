@@ -3,7 +3,7 @@
 
 import { findVariableUse } from './compose-images.ts';
 import { brokerImage, type ComposeService } from './compose-services.ts';
-import type { SkippedItemReporter, RawTopicDefinition } from './conversion.ts';
+import { asList, type SkippedItemReporter, type RawTopicDefinition } from './conversion.ts';
 import { simplifyScript } from './shell-script.ts';
 
 export function findComposeTopics(service: ComposeService): RawTopicDefinition[] {
@@ -24,7 +24,8 @@ const fileRedirection = />\s*["']?(?!\/(?:dev|tmp)\/)[/$]/;
 
 /** Whether nothing is lost if the cluster creates the service's topics, and the service itself never runs. */
 export function onlyManagesTopics({ script, fields, environment }: ComposeService): boolean {
-  if ('extends' in fields || 'pre_start' in fields || ('build' in fields && script === '')) return false;
+  if ('extends' in fields || asList(fields['pre_start']).length > 0 || ('build' in fields && script === ''))
+    return false;
   if (fileRedirection.test(script)) return false;
   const variables = [...environment].flatMap(([name, { value }]) => (value === null ? [] : [[name, value] as const]));
   const substitutions = [...script.matchAll(/\$\((?!\()([^()]*)\)/g)].map(([, inner = '']) => inner);

@@ -153,7 +153,10 @@ export function convertFilesToProjectFile(
     const files = sources.map(({ where }) => where).join(', ');
     const found = services.length === 0 ? 'there are no compose services' : `the services are ${services.join(', ')}`;
     const unread = skipped.find(({ subject }) => subject === 'unread-file');
-    const advice = unread === undefined ? '"highwater init" without --from writes a starter file' : `${unread.text}; fix that path, or name each included file as a further source`;
+    const advice =
+      unread === undefined
+        ? '"highwater init" without --from writes a starter file'
+        : `${unread.text}; fix that path, or name each included file as a further source`;
     throw new ClusterError('NOTHING_TO_CONVERT', `found no Kafka broker and no topic in ${files}: ${found}`, advice);
   }
   const replicas = topics.map(({ replicationFactor }) => parseNonNegativeInteger(replicationFactor) ?? 1);

@@ -81,6 +81,7 @@ export function createNodeDocker(lineLengthMax: number, pidFile: string): Docker
   let watchdog: ChildProcess | null = null;
   return {
     platform: process.platform,
+    variables: process.env,
     async query(words, { timeoutMs = queryMsMax } = {}) {
       const options = { env: completeEnvironment(), timeout: timeoutMs, maxBuffer: outputBytesMax };
       try {

@@ -5,7 +5,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import type { AdmissionRule } from '../admission.ts';
 import { checkAdmission, type ProjectRule } from './connection-gate.ts';
 import { systemErrorCode } from './disk-errors.ts';
-import { requireNoPortConflict } from './shared-ports.ts';
+import { isHeldOnAllAddresses, requireNoPortConflict } from './shared-ports.ts';
 
 export type RelayOptions = {
   readonly host: string;
@@ -25,6 +25,7 @@ export class Relay {
   readonly #sockets = new Set<Socket>();
   #bindTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
+  #isTaken = false;
 
   constructor(options: RelayOptions) {
     this.#options = options;
@@ -40,10 +41,18 @@ export class Relay {
    */
   async open(): Promise<void> {
     await requireNoPortConflict(this.#options.host, this.#options.port);
-    await this.#bind().catch((error: unknown) => {
+    await this.#bind().catch(async (error: unknown) => {
       if (systemErrorCode(error) !== 'EADDRNOTAVAIL') throw error;
+      // Such a program would receive the connections to the new address.
+      if (await isHeldOnAllAddresses(this.#options.port)) throw new Error('another program listens on it');
       this.#bindLater();
     });
+  }
+
+  /** A port is `taken` if another program had it when the address appeared. */
+  get state(): 'open' | 'waiting' | 'taken' {
+    if (this.#server.listening) return 'open';
+    return this.#isTaken ? 'taken' : 'waiting';
   }
 
   close(): void {
@@ -61,7 +70,11 @@ export class Relay {
 
   #bindLater(): void {
     if (this.#isClosed) return;
-    this.#bindTimer = setTimeout(() => void this.#bind().catch(() => this.#bindLater()), bindIntervalMs).unref();
+    const retry = (error: unknown): void => {
+      this.#isTaken = systemErrorCode(error) !== 'EADDRNOTAVAIL';
+      this.#bindLater();
+    };
+    this.#bindTimer = setTimeout(() => void this.#bind().catch(retry), bindIntervalMs).unref();
   }
 
   #track(socket: Socket): Socket {

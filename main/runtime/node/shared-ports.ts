@@ -36,21 +36,31 @@ export async function requireNoPortConflict(host: string, port: number, checks =
   }
 }
 
+/** Whether a program listens on a port of all IPv4 addresses. Only such a program holds it on an unused loopback address. */
+export const isHeldOnAllAddresses = (port: number): Promise<boolean> => isAddressBound('127.255.255.254', port);
+
+/** Node's list of interfaces cannot decide this, because it leaves out a bridge that has no container. */
+export const isLocalAddress = async (address: string): Promise<boolean> =>
+  (await findBindError(address, 0)) !== 'EADDRNOTAVAIL';
+
+/** Any error other than EADDRINUSE, such as missing IPv6 support, counts as a free address. */
+async function isAddressBound(address: string, port: number): Promise<boolean> {
+  return (await findBindError(address, port)) === 'EADDRINUSE';
+}
+
 /**
- * Checks whether an address is taken by trying to bind it. It does not listen, because listening on a wildcard address
- * makes firewalls prompt the user. Node can bind without listening only for an outgoing connection, so this function
- * starts a dummy connection to port 0.
+ * Tries to bind an address, and resolves with the code of the error, if any. It does not listen, because listening on a
+ * wildcard address makes firewalls prompt the user. Node can bind without listening only for an outgoing connection, so
+ * this function starts a dummy connection to port 0.
  */
-function isAddressBound(address: string, port: number): Promise<boolean> {
+function findBindError(address: string, port: number): Promise<unknown> {
   return new Promise((resolve) => {
     const socket = new Socket();
-    let isBound = false;
-    // Only EADDRINUSE from `bind` means that another program holds the address. After any other error, such as missing
-    // IPv6 support, the address is treated as free.
+    let code: unknown;
     socket.on('error', (error) => {
-      isBound = 'syscall' in error && error.syscall === 'bind' && systemErrorCode(error) === 'EADDRINUSE';
+      if ('syscall' in error && error.syscall === 'bind') code = systemErrorCode(error);
     });
-    socket.on('close', () => resolve(isBound));
+    socket.on('close', () => resolve(code));
     socket.connect({
       host: address.includes(':') ? '::1' : '127.0.0.1',
       port: 0,

@@ -34,3 +34,16 @@ test('does not escape the quotes or pipe in a command line that already starts w
     isVerbatim: true,
   });
 });
+
+test.each([
+  [['C:\\node\\docker.exe'], 'C:\\node\\docker.exe'],
+  [[], 'C:\\windows\\docker.exe'],
+])('a docker in the working directory is never run (installed: %j)', (installed, file) => {
+  const present = [...installed, 'C:\\work\\docker.bat', 'C:\\work\\docker.exe', '.\\docker.bat'];
+  const found = {
+    ...searchEnvironment,
+    path: '.;C:\\windows;C:\\node',
+    exists: (path: string) => present.includes(path),
+  };
+  expect(buildWindowsCommand(['docker', 'info'], found)).toEqual({ file, args: ['info'], isVerbatim: false });
+});

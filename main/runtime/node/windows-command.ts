@@ -17,18 +17,22 @@ type WindowsCommand = {
   readonly isVerbatim: boolean;
 };
 
+const absolutePath = /^([a-z]:|[\\/])/i;
 const shell = 'cmd.exe';
 const shellOptions = ['/d', '/s', '/c'];
 
 export function buildWindowsCommand(
-  [file = '', ...args]: readonly string[],
+  [name = '', ...args]: readonly string[],
   searchEnvironment: SearchEnvironment,
 ): WindowsCommand {
   // If the command is already `cmd.exe /d /s /c LINE`, pass LINE through unescaped. It only needs the outer quotes,
   // which cmd.exe strips.
   const [line, options] = [args.at(-1), args.slice(0, -1)];
   const isCommandLine = options.filter((option) => option !== '/v:on').join() === shellOptions.join();
-  if (file === shell && line !== undefined && isCommandLine) return inShell(line, options);
+  if (name === shell && line !== undefined && isCommandLine) return inShell(line, options);
+  // Highwater runs docker before the user has accepted anything, so a file in a project's folder must not take its place.
+  // Node.js searches the working directory too, unless it gets a complete path.
+  const file = name === 'docker' ? findInstalledProgram(name, searchEnvironment) : name;
   const found = findProgram(file, searchEnvironment);
   if (!/\.(cmd|bat)$/i.test(found ?? file)) return { file, args, isVerbatim: false };
   return inShell([formatScriptPath(found ?? file), ...args.map(formatScriptArgument)].join(' '));
@@ -62,7 +66,7 @@ function inShell(line: string, options: readonly string[] = shellOptions): Windo
 function findProgram(file: string, { path, extensions, directory, exists }: SearchEnvironment): string | null {
   const endings = /\.[^\\/.]+$/.test(file) ? ['', ...extensions.split(';')] : extensions.split(';');
   const folders = /[\\/]/.test(file) ? [''] : [directory, ...path.split(';').filter((each) => each !== '')];
-  const isAbsolute = /^([a-z]:|[\\/])/i.test(file);
+  const isAbsolute = absolutePath.test(file);
   for (const folder of folders) {
     for (const ending of endings) {
       const name = `${file}${ending.toLowerCase()}`;
@@ -71,6 +75,14 @@ function findProgram(file: string, { path, extensions, directory, exists }: Sear
     }
   }
   return null;
+}
+
+/** Searches only the absolute folders of the path. A program that is not found gets a path at which there is none. */
+function findInstalledProgram(name: string, searchEnvironment: SearchEnvironment): string {
+  const [directory = 'C:\\Windows', ...others] = searchEnvironment.path
+    .split(';')
+    .filter((each) => absolutePath.test(each));
+  return findProgram(name, { ...searchEnvironment, directory, path: others.join(';') }) ?? `${directory}\\${name}.exe`;
 }
 
 /** Quotes an argument for Windows' argument parsing, where a backslash is special only before a quote. */

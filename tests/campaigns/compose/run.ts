@@ -3,11 +3,12 @@
 //
 //   npm run campaign -- compose [--image NAME] [CASE…]
 //
-// The image needs `node`, `sh` and `sleep` (default node:26-slim). The cases are project, identity, refusals, temporary
-// and drill. The last one is a whole drill, and takes several minutes.
+// The image needs `node`, `sh` and `sleep` (default node:26-slim). The cases are project, identity, refusals, hooks,
+// temporary and drill. The last one is a whole drill, and takes several minutes.
 
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
@@ -95,10 +96,11 @@ async function checkProject(): Promise<void> {
 
   await shop.compose('stop', '--timeout', '5', 'kafka', 'orders', 'payments', 'legacy');
   const stopped = await shop.describeEngine();
-  const second = await up(...data);
+  const second = await up('--yes', ...data);
   expect(second.output()).toContain(`It would replace your container ${shop.name}-orders-1`);
   expect(await shop.describeEngine()).toEqual(stopped);
-  await highwater('service', 'start', '--yes');
+  await expect(highwater('service', 'start', '--yes')).rejects.toThrow('--replace-containers');
+  await highwater('service', 'start', '--yes', '--replace-containers');
   await untilPrinted(second, 'orders | wrote to orders');
   await docker('kill', `${shop.name}-orders-1`);
   await untilPrinted(second, 'Exited with code 137. It is started again');
@@ -174,19 +176,29 @@ async function checkIdentity(): Promise<void> {
 }
 
 async function checkRefusals(): Promise<void> {
-  const declared = Object.fromEntries(['orders', 'payments', 'legacy'].map((name) => [name, { compose: name }]));
+  const declared = { payments: { compose: 'payments', check: 'curl localhost:29871' }, legacy: { compose: 'legacy' } };
   shop.write(declared, {
-    orders: { container_name: `${shop.name}-fixed` },
     payments: { ports: ['127.0.0.1:29871:80'] },
     legacy: { command: ['sleep', 'infinity'], volumes: ['./rows:/rows'] },
   });
   await startUsersProject();
   const before = await shop.describeEngine();
   const cluster = await up('--ephemeral');
-  for (const reason of ['another container has that name', 'publishes port 29871', 'would write to'])
-    expect(cluster.output()).toContain(reason);
+  for (const reason of ['publishes port 29871', 'would write to']) expect(cluster.output()).toContain(reason);
   await end(cluster);
   expect(await shop.describeEngine()).toEqual(before);
+}
+
+/** It needs Compose 5.3, which added `pre_start`. */
+async function checkHooks(): Promise<void> {
+  const log = (word: string) => [{ command: ['sh', '-c', `echo ${word} >>/log/hooks`] }];
+  const hooks = { pre_start: log('pre_start'), post_start: log('post_start'), pre_stop: log('pre_stop') };
+  shop.write(orders, { orders: { command: ['sleep', 'infinity'], volumes: ['./log:/log'], ...hooks } });
+  const cluster = await up('--ephemeral');
+  const readLog = async () => readFileSync(join(here, 'log/hooks'), 'utf8');
+  await until('the hooks have run', async () => (await readLog().catch(() => '')).includes('post_start'));
+  await end(cluster);
+  expect(await readLog()).toBe('pre_start\npost_start\npre_stop\n');
 }
 
 /** The cluster has a process of its own, which is killed first, so that only the watchdog can clean up. */
@@ -207,12 +219,21 @@ async function checkTemporary(): Promise<void> {
   await expectRowKept();
 }
 
+/** The database has a folder, a fixed name and a published port, and writes to its folder at every start. */
 async function checkDrill(): Promise<void> {
-  shop.write(orders);
+  const command = ['sh', '-c', 'echo start >>/data/starts; exec sleep infinity'];
+  const db = {
+    command,
+    volumes: ['./db:/data'],
+    container_name: `${shop.name}-database`,
+    ports: ['127.0.0.1:29872:80'],
+  };
+  shop.write(orders, { db });
   await startUsersProject();
   const before = await shop.describeEngine();
   const drill = start('drill', 'services');
   expect(await drill.ended, drill.output()).toBe(0);
+  expect(readFileSync(join(here, 'db/starts'), 'utf8')).toBe('start\n');
   expect(await shop.describeEngine()).toEqual(before);
   await expectRowKept();
 }
@@ -221,6 +242,7 @@ const cases = {
   project: checkProject,
   identity: checkIdentity,
   refusals: checkRefusals,
+  hooks: checkHooks,
   temporary: checkTemporary,
   drill: checkDrill,
 };

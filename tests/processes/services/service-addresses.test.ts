@@ -175,7 +175,7 @@ test('containers have addresses only while access is open, and an old address le
   expect(bootstrap).toMatch(/^host\.docker\.internal:\d+$/);
   expect(await listAdvertised(toLocal(bootstrap))).toBe(bootstrap);
   expect(await listAdvertised(ofCommand)).toBe(ofCommand);
-  expect(await listAdvertised(toLocal(await access.singleAddress('checkout', 1)))).toBe(bootstrap);
+  expect(await listAdvertised(toLocal(await access.singleAddress({ name: 'checkout', instance: 1 })))).toBe(bootstrap);
   const subjectsUrl = `${toLocal(access.registryUrl())}/subjects`;
   expect(await (await fetch(subjectsUrl)).json()).toEqual([]);
 

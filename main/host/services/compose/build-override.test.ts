@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { buildOverride } from './build-override.ts';
 import { composeConfigSchema } from './compose-config.ts';
+import { isolateProject } from './isolate-project.ts';
 
 const started = { condition: 'service_started' };
 const config = v.parse(composeConfigSchema, {
@@ -21,15 +22,24 @@ const config = v.parse(composeConfigSchema, {
   volumes: { data: { name: 'shop-data' }, shared: { name: 'shared', external: true } },
   networks: { default: { name: 'shop-net' } },
 });
+const facts = {
+  declared: [],
+  entries: [],
+  needed: new Map(),
+  shell: {},
+  allowsExternal: false,
+  inspectPath: () => 'folder' as const,
+};
 const build = (isTemporary: boolean): string =>
   buildOverride({
-    config,
-    isTemporary,
+    written: config,
+    isolated: isTemporary ? isolateProject(config, facts) : null,
     replaced: new Map([['kafka', 'broker']]),
     target: {
       service: 'api',
       hosts: new Map([['host.docker.internal', '172.18.0.1']]),
-      instance: { owner: 'cluster', environment: { NOTE: 'a\nprivileged: true' } },
+      owner: 'cluster',
+      settings: { environment: { NOTE: 'a\nprivileged: true' } },
     },
   });
 

@@ -1,27 +1,30 @@
 // Builds the file that is merged over the user's Compose files. This module does no I/O.
 
-import { findNetworkOwner, isolateNames, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
+import { findNetworkOwner, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
 import { ownerLabel } from './docker.ts';
 
 /** The changes to the one service whose container is about to be created. */
 export type OverrideTarget = {
   readonly service: string;
-  /** Host names, each with the address at which the container reaches this machine. */
-  readonly hosts: ReadonlyMap<string, string>;
-  /** Set for an instance of a declared service. Its texts must already be escaped for Compose. */
-  readonly instance?: {
-    readonly owner: string;
-    readonly environment: Readonly<Record<string, unknown>>;
+  /** Host names, each with the address at which the container reaches this machine. A name with null must not resolve. */
+  readonly hosts: ReadonlyMap<string, string | null>;
+  /** The texts must already be escaped for Compose. */
+  readonly settings?: {
+    readonly environment?: Readonly<Record<string, unknown>>;
     readonly command?: unknown;
     readonly entrypoint?: unknown;
   };
+  /** The cluster's mark, which is set for an instance of a declared service. */
+  readonly owner?: string;
 };
 
 type OverrideFacts = {
-  readonly config: ComposeConfig;
+  /** The enabled services, as the user's files describe them. */
+  readonly written: ComposeConfig;
+  /** The result of `isolateProject`, or null in the user's own project. */
+  readonly isolated: ComposeConfig | null;
   readonly replaced: ReadonlyMap<string, unknown>;
-  readonly isTemporary: boolean;
-  readonly target: OverrideTarget;
+  readonly target: OverrideTarget | null;
 };
 
 /** Values are written as JSON, which is valid YAML, so no text of the user's can add a key or a tag. */
@@ -34,36 +37,55 @@ const nest = (key: string, lines: readonly string[]): string[] =>
 export const escapeForCompose = (text: string): string => text.replaceAll('$', '$$$$');
 
 export function buildOverride(facts: OverrideFacts): string {
-  const { config, replaced, isTemporary, target } = facts;
-  const services = Object.entries(config.services).flatMap(([name, service]) => {
-    if (replaced.has(name)) return remove(name);
-    return nest(name, [
-      ...removeReferences(service, replaced),
-      ...(isTemporary ? renameImage(config, name, service) : []),
-      ...(name === target.service ? changeTarget(service, target) : []),
-    ]);
-  });
+  const { written, isolated, replaced, target } = facts;
+  const kept = Object.entries(written.services).filter(([name]) => !replaced.has(name));
+  const services = [
+    ...replaced.keys().map(remove),
+    ...kept.flatMap(([name, service]) => {
+      const changed = isolated?.services[name] ?? service;
+      return nest(name, [
+        ...changeKeys(service, removeReferences(changed, replaced)),
+        ...(isolated === null ? [] : renameImage(written, name, service)),
+        ...(name === target?.service ? changeTarget(service, target) : []),
+      ]);
+    }),
+  ];
   const rename = (kind: 'volumes' | 'networks'): string[] =>
     nest(
       kind,
-      Object.entries(isolateNames(config)[kind]).flatMap(([key, { external, name }]) =>
-        isTemporary && !external ? set(key, { name }) : [],
+      Object.entries(isolated?.[kind] ?? {}).flatMap(([key, { external, name }]) =>
+        external ? [] : set(key, { name }),
       ),
     );
   const lines = [...nest('services', services), ...rename('volumes'), ...rename('networks')];
   return ['# Highwater writes this file again for each start.', ...lines, ''].join('\n');
 }
 
-function removeReferences(service: ServiceConfig, replaced: ReadonlyMap<string, unknown>): string[] {
+const changeableKeys = [
+  'depends_on',
+  'links',
+  'volumes_from',
+  'network_mode',
+  'container_name',
+  'networks',
+  'ports',
+  'volumes',
+] as const;
+
+const changeKeys = (before: ServiceConfig, after: ServiceConfig): string[] =>
+  changeableKeys
+    .filter((key) => JSON.stringify(before[key]) !== JSON.stringify(after[key]))
+    .map((key) => (after[key] === undefined ? remove(key) : replace(key, after[key])));
+
+function removeReferences(service: ServiceConfig, replaced: ReadonlyMap<string, unknown>): ServiceConfig {
   const isKept = (reference: string): boolean => !replaced.has(reference.replace(/:.*/, ''));
-  const dependencies = Object.entries(service.depends_on).filter(([name]) => isKept(name));
-  return [
-    ...(Object.keys(service.depends_on).every(isKept) ? [] : [replace('depends_on', Object.fromEntries(dependencies))]),
-    ...(['links', 'volumes_from'] as const).flatMap((key) =>
-      service[key].every(isKept) ? [] : replace(key, service[key].filter(isKept)),
-    ),
-    ...(isKept(findNetworkOwner(service) ?? '') ? [] : [remove('network_mode')]),
-  ];
+  return {
+    ...service,
+    depends_on: Object.fromEntries(Object.entries(service.depends_on).filter(([name]) => isKept(name))),
+    links: service.links.filter(isKept),
+    volumes_from: service.volumes_from.filter(isKept),
+    network_mode: isKept(findNetworkOwner(service) ?? '') ? service.network_mode : undefined,
+  };
 }
 
 /** A build in a temporary project must not move the tag of the user's own image. */
@@ -75,20 +97,17 @@ function renameImage(config: ComposeConfig, name: string, { image, build }: Serv
   return [set('image', `${config.name}-${builder.toLowerCase()}`), set('pull_policy', policy)];
 }
 
-function changeTarget(service: ServiceConfig, { hosts, instance }: OverrideTarget): string[] {
+function changeTarget(service: ServiceConfig, { hosts, settings = {}, owner }: OverrideTarget): string[] {
   const ownHosts = service.extra_hosts.filter((entry) => !hosts.has(entry.replace(/[=:].*/, '')));
-  const addedHosts = [...hosts].map(([name, address]) => `${name}:${address}`);
-  const hostLines = hosts.size === 0 ? [] : [replace('extra_hosts', [...ownHosts, ...addedHosts])];
-  if (instance === undefined) return hostLines;
-  const { owner, environment, command, entrypoint } = instance;
+  const addedHosts = [...hosts].flatMap(([name, address]) => (address === null ? [] : `${name}:${address}`));
   return [
-    ...hostLines,
+    ...(hosts.size === 0 ? [] : [replace('extra_hosts', [...ownHosts, ...addedHosts])]),
     // Highwater restarts the container itself, and must be able to keep it down during a drill.
-    set('restart', 'no'),
-    ...nest('deploy', [remove('restart_policy')]),
-    set('labels', { [ownerLabel]: owner }),
-    set('environment', environment),
-    ...(command === undefined ? [] : [set('command', command)]),
-    ...(entrypoint === undefined ? [] : [set('entrypoint', entrypoint)]),
+    ...(owner === undefined
+      ? []
+      : [set('restart', 'no'), ...nest('deploy', [remove('restart_policy')]), set('labels', { [ownerLabel]: owner })]),
+    ...(['environment', 'command', 'entrypoint'] as const).flatMap((key) =>
+      settings[key] === undefined ? [] : set(key, settings[key]),
+    ),
   ];
 }

@@ -6,39 +6,54 @@ const texts = v.nullish(v.array(v.string()), []);
 const mapOf = <Schema extends v.GenericSchema>(schema: Schema) => v.nullish(v.record(v.string(), schema), {});
 const sourcesSchema = v.nullish(v.array(v.looseObject({ source: v.string() })), []);
 
+const variablesSchema = mapOf(v.nullable(v.string()));
+
+const portSchema = v.looseObject({
+  published: v.optional(v.union([v.string(), v.number()])),
+  host_ip: v.optional(v.string()),
+  protocol: v.optional(v.string()),
+});
+const mountSchema = v.looseObject({
+  type: v.string(),
+  source: v.optional(v.string()),
+  target: v.optional(v.string()),
+  read_only: v.optional(v.boolean()),
+});
+const stopHookSchema = v.looseObject({
+  command: texts,
+  user: v.optional(v.string()),
+  privileged: v.optional(v.boolean()),
+  working_dir: v.optional(v.string()),
+  environment: variablesSchema,
+});
+
 const serviceSchema = v.looseObject({
   image: v.optional(v.string()),
   build: v.optional(v.unknown()),
   container_name: v.optional(v.string()),
+  hostname: v.optional(v.string()),
   network_mode: v.optional(v.string()),
-  networks: mapOf(v.unknown()),
+  networks: mapOf(v.nullable(v.looseObject({ aliases: v.optional(v.array(v.string())) }))),
   depends_on: mapOf(v.looseObject({ condition: v.string(), required: v.optional(v.boolean()) })),
   links: texts,
   external_links: texts,
   volumes_from: texts,
   extra_hosts: texts,
-  ports: v.nullish(
-    v.array(
-      v.looseObject({
-        published: v.optional(v.union([v.string(), v.number()])),
-        host_ip: v.optional(v.string()),
-        protocol: v.optional(v.string()),
-      }),
-    ),
-    [],
-  ),
-  volumes: v.nullish(
-    v.array(v.looseObject({ type: v.string(), source: v.optional(v.string()), read_only: v.optional(v.boolean()) })),
-    [],
-  ),
+  profiles: texts,
+  environment: variablesSchema,
+  ports: v.nullish(v.array(portSchema), []),
+  volumes: v.nullish(v.array(mountSchema), []),
   configs: sourcesSchema,
   secrets: sourcesSchema,
+  pre_start: v.nullish(v.array(v.unknown()), []),
   post_start: v.nullish(v.array(v.unknown()), []),
+  pre_stop: v.nullish(v.array(stopHookSchema), []),
 });
 
 const resourceSchema = v.looseObject({
   name: v.string(),
   external: v.optional(v.unknown()),
+  internal: v.optional(v.boolean()),
   driver: v.optional(v.string()),
   driver_opts: mapOf(v.unknown()),
 });
@@ -55,17 +70,22 @@ export const composeConfigSchema = v.looseObject({
 
 export type ComposeConfig = v.InferOutput<typeof composeConfigSchema>;
 export type ServiceConfig = v.InferOutput<typeof serviceSchema>;
+export type PortConfig = v.InferOutput<typeof portSchema>;
+export type MountConfig = v.InferOutput<typeof mountSchema>;
 
-/** A project's name does not isolate a volume or a network that has a name of its own, so a temporary project renames them. */
-export function isolateNames(config: ComposeConfig): ComposeConfig {
-  const rename = (resources: ComposeConfig['volumes']): ComposeConfig['volumes'] =>
-    Object.fromEntries(
-      Object.entries(resources).map(([key, each]) => [
-        key,
-        each.external ? each : { ...each, name: `${config.name}_${key}` },
-      ]),
-    );
-  return { ...config, volumes: rename(config.volumes), networks: rename(config.networks) };
+/** A local volume with the option `bind` is a folder of this machine. */
+export const findBoundFolder = ({ driver_opts: options }: ComposeConfig['volumes'][string]): string | null =>
+  /\br?bind\b/.test(String(options['o'])) ? String(options['device']) : null;
+
+/** Returns the folder or file of this machine that a container can change through a mount, or null. */
+export function findWritableFolder(
+  config: ComposeConfig,
+  { type, source = '', read_only }: MountConfig,
+): string | null {
+  if (read_only === true || source.endsWith('.sock')) return null;
+  const volume = type === 'volume' ? config.volumes[source] : undefined;
+  const folder = type === 'bind' ? source : volume && findBoundFolder(volume);
+  return folder?.replaceAll('$$', '$') ?? null;
 }
 
 /** Returns the services and everything that they depend on, except for the services that Highwater replaces. */
@@ -94,9 +114,3 @@ export const listNetworkNames = (config: ComposeConfig, service: ServiceConfig):
   service.network_mode === 'bridge'
     ? ['bridge']
     : Object.keys(service.networks).flatMap((key) => config.networks[key]?.name ?? []);
-
-/** Whether a start involves more than the engine: Compose runs the hooks, and copies in the files that have no path. */
-export const isStartedByCompose = (config: ComposeConfig, service: ServiceConfig): boolean =>
-  service.post_start.length > 0 ||
-  service.configs.some(({ source }) => config.configs[source]?.file === undefined) ||
-  service.secrets.some(({ source }) => config.secrets[source]?.file === undefined);

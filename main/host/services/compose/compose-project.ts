@@ -1,18 +1,23 @@
 // One reading of the user's Compose files, and the `docker compose` commands that act on it.
 
-import * as v from 'valibot';
 import type { ClusterDirectory } from '../../../cluster/supervisor/cluster-directory.ts';
+import { errorMessage } from '../../../core/error-message.ts';
 import { stripTerminalCodes } from '../../../core/text/terminal-codes.ts';
 import { findComposeRoles, type ComposeRoles } from '../../../project/convert/compose-roles.ts';
+import type { ProjectService } from '../../../project/project.ts';
 import type { Docker } from '../../../runtime/docker.ts';
-import type { Runtime } from '../../../runtime/runtime.ts';
+import { DiskError, type Disk, type Runtime } from '../../../runtime/runtime.ts';
 import { buildOverride, type OverrideTarget } from './build-override.ts';
-import { composeConfigSchema, isolateNames, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
-import { digestComposeFiles } from './compose-files.ts';
-import { notStarted, parseOutput } from './docker.ts';
+import { checkEngine } from './check-engine.ts';
+import { listNeeded, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
+import { digestComposeFiles, listFileVariables } from './compose-files.ts';
+import { notStarted } from './docker.ts';
+import type { PortFacts } from './find-port-user.ts';
+import { createValueHider, type NamedValue } from './hide-values.ts';
+import type { PathKind } from './isolate-mounts.ts';
+import { isolateProject } from './isolate-project.ts';
+import { readProfiles, type ProfileSelection } from './read-profiles.ts';
 
-/** The first version that knows the tag `!override`. */
-const oldestVersion = '2.24.4';
 /** A pull reports its progress several times per second. */
 const repeatedProgress = /\b(?:Downloading|Extracting|Waiting|Verifying Checksum)\b/;
 const progressIntervalMs = 2000;
@@ -25,6 +30,7 @@ export type ProjectOptions = {
   readonly directory: ClusterDirectory;
   /** The name of a temporary cluster's own project, or null to use the user's project. */
   readonly temporaryName: string | null;
+  readonly allowsExternal: boolean;
 };
 
 /** Connects the preparation of a service to its output and its card. */
@@ -35,69 +41,120 @@ export type StartReport = {
   showProgress(text: string): void;
 };
 
-const engineSchema = v.object({ OperatingSystem: v.string(), SecurityOptions: v.nullish(v.array(v.string()), []) });
+type Reading = ProfileSelection & {
+  readonly files: readonly string[];
+  readonly digest: string;
+  readonly entries: readonly ProjectService[];
+  readonly variables: readonly NamedValue[];
+  readonly isRelayed: boolean;
+};
+
+const listDeclared = (entries: readonly ProjectService[]): string[] =>
+  entries.flatMap(({ compose }) => compose?.service ?? []);
+
+/** The override that isolates a temporary project. The commands of checks merge it too. */
+export const locateIsolation = (directory: ClusterDirectory): string => directory.file('compose/isolation.yaml');
 
 export class ComposeProject {
+  /** The services of every profile that could be read. */
+  readonly whole: ComposeConfig;
+  /** The enabled services, as the user's files describe them. */
+  readonly written: ComposeConfig;
+  /** The same services as they are run, which differs in a temporary project. */
   readonly config: ComposeConfig;
   readonly roles: ComposeRoles;
+  readonly portFacts: PortFacts;
   /** Whether the engine runs in a virtual machine, whose connections all arrive from one process of this machine. */
   readonly isRelayed: boolean;
+  /** Every message of Compose or of the engine must pass through this before it is repeated. */
+  readonly hideValues: (text: string) => string;
   readonly #options: ProjectOptions;
-  readonly #files: readonly string[];
-  readonly #digest: string;
+  readonly #reading: Reading;
 
-  private constructor(
-    options: ProjectOptions,
-    read: { files: readonly string[]; digest: string; config: ComposeConfig; isRelayed: boolean },
-  ) {
+  private constructor(options: ProjectOptions, reading: Reading) {
+    const { runtime, docker, temporaryName, allowsExternal } = options;
+    const { whole, enabled, entries } = reading;
+    const declared = listDeclared(entries);
     this.#options = options;
-    this.#files = read.files;
-    this.#digest = read.digest;
-    this.config = read.config;
-    this.roles = findComposeRoles(read.config);
-    this.isRelayed = read.isRelayed;
+    this.#reading = reading;
+    this.whole = whole;
+    this.written = enabled;
+    this.roles = findComposeRoles(whole, declared);
+    this.isRelayed = reading.isRelayed;
+    this.portFacts = { entries, needed: listNeeded(enabled, declared, this.roles.replaced), shell: docker.variables };
+    const inspectPath = (path: string): PathKind => inspectPathOn(runtime.disk, path);
+    this.config =
+      temporaryName === null
+        ? enabled
+        : isolateProject(enabled, { ...this.portFacts, declared, allowsExternal, inspectPath });
+    const environments = [
+      ...Object.values(enabled.services).map(({ environment }) => environment),
+      ...entries.map(({ env }) => env),
+    ];
+    const values = environments
+      .flatMap((each) => Object.entries(each))
+      .map(([name, value]): NamedValue => [name, value?.replaceAll('$$', '$') ?? '']);
+    // The names of the project and its services are public, and a message needs them.
+    const isPublic = ([, value]: NamedValue): boolean => value === whole.name || value in whole.services;
+    this.hideValues = createValueHider([...reading.variables, ...values].filter((each) => !isPublic(each)));
   }
 
-  /** It changes nothing in the engine. */
-  static async read(options: ProjectOptions, files: readonly string[]): Promise<ComposeProject> {
+  /** It changes nothing in the engine. `entries` are all the services of the project file. */
+  static async read(
+    options: ProjectOptions,
+    files: readonly string[],
+    entries: readonly ProjectService[],
+  ): Promise<ComposeProject> {
     const { docker, runtime, temporaryName } = options;
     const digest = digestComposeFiles(runtime.disk, files);
-    // A build from source has no number.
-    const version = /\d+\.\d+\.\d+/.exec(await docker.query(['compose', 'version', '--short']))?.[0];
-    if (version !== undefined && version.localeCompare(oldestVersion, 'en', { numeric: true }) < 0)
-      throw notStarted(`Docker Compose ${version} is too old. Highwater needs ${oldestVersion} or later.`);
-    const engine = parseOutput(engineSchema, await docker.query(['info', '--format', '{{json .}}']));
-    const isRelayed = docker.platform !== 'linux' || engine.OperatingSystem.includes('Docker Desktop');
-    if (!isRelayed && engine.SecurityOptions.includes('name=rootless'))
-      throw notStarted('The container engine is rootless, so its containers cannot reach the cluster on this machine.');
-    const output = await docker.query([...listOptions(files, temporaryName), 'config', '--format', 'json']);
-    const written = parseOutput(composeConfigSchema, output);
-    const config = temporaryName === null ? written : isolateNames(written);
-    return new ComposeProject(options, { files, digest, config, isRelayed });
+    const variables = listFileVariables(runtime.disk, files, docker.variables);
+    const { isRelayed } = await checkEngine(docker);
+    const query = (words: readonly string[]): Promise<string> =>
+      docker.query([...listOptions(files, temporaryName), ...words]).catch((error: unknown) => {
+        // The error is not kept as a cause, because it has the values.
+        throw notStarted(createValueHider(variables)(errorMessage(error)));
+      });
+    const selection = await readProfiles(query, listDeclared(entries));
+    return new ComposeProject(options, { ...selection, files, digest, entries, variables, isRelayed });
   }
 
   getService(name: string): ServiceConfig {
     const service = this.config.services[name];
-    if (service === undefined) throw notStarted(`The Compose files have no service “${name}”.`);
-    return service;
+    if (service !== undefined) return service;
+    const [profile] = this.whole.services[name]?.profiles ?? [];
+    throw notStarted(
+      profile === undefined
+        ? `The Compose files have no service “${name}”.`
+        : `It needs ${name}, whose profile is not active. Add ${profile} to COMPOSE_PROFILES, in the shell or in .env.`,
+    );
   }
 
   /** The user's consent covers only the content that was read. */
   get isUnchanged(): boolean {
-    return digestComposeFiles(this.#options.runtime.disk, this.#files) === this.#digest;
+    return digestComposeFiles(this.#options.runtime.disk, this.#reading.files) === this.#reading.digest;
+  }
+
+  writeIsolation(): void {
+    this.#writeOverride(locateIsolation(this.#options.directory), null);
   }
 
   /** Writes the override, and returns the arguments of an `up` that acts on the target's service alone. */
   prepareUp(target: OverrideTarget, options: readonly string[]): string[] {
     if (!this.isUnchanged) throw notStarted(changedFilesSentence);
-    const { runtime, directory, temporaryName } = this.#options;
-    const { config, roles } = this;
-    const text = buildOverride({ config, replaced: roles.replaced, isTemporary: temporaryName !== null, target });
+    const { directory, temporaryName } = this.#options;
     const path = directory.file(`compose/${encodeURIComponent(target.service)}.override.yaml`);
+    this.#writeOverride(path, target);
+    const general = listOptions([...this.#reading.files, path], temporaryName ?? this.config.name);
+    const profiles = this.#reading.profiles.map((each) => `--profile=${each}`);
+    return [...general, ...profiles, 'up', '--no-deps', '--remove-orphans=false', ...options, '--', target.service];
+  }
+
+  #writeOverride(path: string, target: OverrideTarget | null): void {
+    const { runtime, directory, temporaryName } = this.#options;
+    const isolated = temporaryName === null ? null : this.config;
+    const text = buildOverride({ written: this.written, isolated, replaced: this.roles.replaced, target });
     runtime.disk.makeDirectory(directory.file('compose'));
     runtime.disk.writeFileAtomic(path, new TextEncoder().encode(text));
-    const general = listOptions([...this.#files, path], temporaryName ?? config.name);
-    return [...general, 'up', '--no-deps', '--remove-orphans=false', ...options, '--', target.service];
   }
 
   /** Rejects with Compose's last line if it fails. */
@@ -108,7 +165,7 @@ export class ComposeProject {
     let lastLine = '';
     let progressDueMs = 0;
     program.onLine((printed) => {
-      const line = stripTerminalCodes(printed).trim();
+      const line = this.hideValues(stripTerminalCodes(printed)).trim();
       if (line === '' || line === lastLine) return;
       lastLine = line;
       if (/\bPulling\b/.test(line)) report.showProgress('Pulling an image');
@@ -130,12 +187,22 @@ export class ComposeProject {
   }
 }
 
-/** Every profile is enabled, because a declared service may have one. Each command names the services that it acts on. */
+/** A folder that only the container's user may list, as PostgreSQL's is, has content. */
+function inspectPathOn(disk: Disk, path: string): PathKind {
+  try {
+    if (!disk.exists(path)) return 'vacant';
+    if (!disk.isDirectory(path)) return 'file';
+    return disk.list(path).every((name) => /^\.(?:git(?:keep|ignore)|keep)$/.test(name)) ? 'vacant' : 'folder';
+  } catch (error) {
+    if (error instanceof DiskError) return 'folder';
+    throw error;
+  }
+}
+
 const listOptions = (files: readonly string[], projectName: string | null): string[] => [
   'compose',
   '--ansi=never',
   '--progress=plain',
-  '--profile=*',
   ...(projectName === null ? [] : [`--project-name=${projectName}`]),
   ...files.map((file) => `--file=${file}`),
 ];

@@ -3,10 +3,16 @@
 
 import { errorMessage } from '../../../core/error-message.ts';
 import type { CleanupStep, Docker } from '../../../runtime/docker.ts';
+import { failedStopHookSentence } from './compose-hooks.ts';
 import { stopCommand, stopTimeLimitMs } from './container-program.ts';
 import { projectLabel, splitLines } from './docker.ts';
 
-type Started = { readonly kind: 'service' | 'dependency'; readonly stopSeconds: number };
+type Started = {
+  readonly kind: 'service' | 'dependency';
+  readonly stopSeconds: number;
+  /** The watchdog does not run these, because its script has no word of the user's. */
+  readonly stopHooks?: readonly (readonly string[])[];
+};
 
 export class ContainerCleanup {
   readonly #docker: Docker;
@@ -40,6 +46,8 @@ export class ContainerCleanup {
         for (const id of this.#started.keys()) if (!running.includes(id)) this.#started.delete(id);
       });
     const timeoutMs = stopTimeLimitMs(Math.max(30, ...this.#started.values().map((each) => each.stopSeconds)));
+    for (const hook of [...this.#started.values()].flatMap(({ stopHooks = [] }) => stopHooks))
+      await docker.query(hook, { timeoutMs }).catch(() => docker.warn(failedStopHookSentence));
     for (const step of this.#listSteps())
       await attempt(async () => {
         const targets = 'targets' in step ? step.targets : splitLines(await docker.query(step.listedBy));

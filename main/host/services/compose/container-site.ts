@@ -4,19 +4,30 @@
 import { hasGivenUp, isServiceActive, type DeclaredService } from '../../../contract/declared-services.ts';
 import { assertDefined } from '../../../core/assert.ts';
 import { errorMessage } from '../../../core/error-message.ts';
-import type { ComposeService } from '../../../project/project.ts';
+import type { ComposeService, ProjectService } from '../../../project/project.ts';
 import { digest } from '../../../project/risk-review.ts';
 import { pause } from '../../../runtime/pause.ts';
 import type { RunningProgram } from '../../../runtime/programs.ts';
 import type { Runtime } from '../../../runtime/runtime.ts';
+import type { InheritedAddress } from '../inherited-addresses.ts';
 import type { OverrideTarget } from './build-override.ts';
-import { isStartedByCompose, listNeeded } from './compose-config.ts';
-import { changedFilesSentence, ComposeProject, type ProjectOptions, type StartReport } from './compose-project.ts';
+import { listNeeded } from './compose-config.ts';
+import { describeOmittedFiles } from './compose-files.ts';
+import { findNeedForCompose, findUnknownHook, listStopHooks } from './compose-hooks.ts';
+import {
+  changedFilesSentence,
+  ComposeProject,
+  locateIsolation,
+  type ProjectOptions,
+  type StartReport,
+} from './compose-project.ts';
+import { findContainerAddresses, type ContainerAddresses } from './container-addresses.ts';
 import { ContainerCleanup } from './container-cleanup.ts';
-import { runContainer } from './container-program.ts';
+import { refuseRun, runContainer } from './container-program.ts';
 import { ContainerRoutes, mayUseCluster, type RouteOptions } from './container-routes.ts';
 import { listContainers, notStarted, type Container } from './docker.ts';
 import { findConflict, listForeign } from './find-conflicts.ts';
+import { describeIsolation } from './isolate-project.ts';
 import { describeCondition, judgeDependency } from './judge-dependency.ts';
 
 const pollMs = 500;
@@ -29,13 +40,15 @@ export type ContainerSiteOptions = Omit<ProjectOptions, 'temporaryName'> &
   RouteOptions & {
     readonly runtime: Pick<Runtime, 'random' | 'network'>;
     readonly isTemporary: boolean;
-    readonly allowsExternal: boolean;
+    readonly listOwnPorts: () => readonly number[];
   };
 
 /** The other declared services, as far as a service in a container can depend on them. */
 export type DeclaredPeers = {
   /** Finds a declared service by its name in the Compose files. */
   find(composeName: string): DeclaredService | undefined;
+  /** Lists all the entries of the project file, including the commands. */
+  list(): readonly ProjectService[];
   start(name: string): Promise<unknown>;
   isAccepted(service: ComposeService): boolean;
 };
@@ -62,6 +75,10 @@ export class ContainerSite {
   /** The ids of the user's containers that may be replaced. */
   readonly #replaceable = new Set<string>();
   readonly #batches = new Map<string, Batch>();
+  /** The readings that precede a start or a drill. The requests that overlap share one. */
+  readonly #previews = new Map<string, Promise<ComposeProject | null>>();
+  /** The addresses with which the containers of each service were last created. */
+  readonly #inherited = new Map<string, readonly InheritedAddress[]>();
   #lastCreation: Promise<unknown> = Promise.resolve();
 
   constructor(options: ContainerSiteOptions) {
@@ -73,19 +90,39 @@ export class ContainerSite {
   }
 
   /** Lists the user's containers that a start would replace. If the start is going to fail, it lists none. */
-  async listReplaced(services: readonly ComposeService[], all: readonly ComposeService[]): Promise<Container[]> {
+  async listReplaced(services: readonly ComposeService[], all: readonly ProjectService[]): Promise<Container[]> {
     const [first] = services;
     if (first === undefined || this.#options.isTemporary) return [];
     try {
-      const project = await ComposeProject.read(this.#options, first.compose.files);
+      const project = await ComposeProject.read(this.#options, first.compose.files, all);
       const named = services.map(({ compose }) => compose.service);
       const needed = [...listNeeded(project.config, named, project.roles.replaced).keys()];
-      const declared = needed.filter((name) => all.some(({ compose }) => compose.service === name));
+      const declared = needed.filter((name) => all.some(({ compose }) => compose?.service === name));
       return this.#listForeign(project, declared, await listContainers(this.#options.docker, project.config.name));
     } catch {
       // The start meets the same failure, and reports it on the service's card.
       return [];
     }
+  }
+
+  /** `isActive` adds the addresses of the running containers, because the files may have changed or be unreadable. */
+  async findInherited(
+    service: ComposeService,
+    all: readonly ProjectService[],
+    isActive: boolean,
+  ): Promise<InheritedAddress[]> {
+    const key = JSON.stringify(service.compose.files);
+    // A start meets the same failure, or checks the brokers on its own reading.
+    const preview =
+      this.#previews.get(key) ??
+      ComposeProject.read(this.#options, service.compose.files, all)
+        .catch(() => null)
+        .finally(() => this.#previews.delete(key));
+    this.#previews.set(key, preview);
+    const project = await preview;
+    const found = project === null ? [] : this.#findAddresses(project, service).inherited;
+    const earlier = isActive ? (this.#inherited.get(service.name) ?? []) : [];
+    return [...found, ...earlier.filter(({ variable }) => found.every((each) => each.variable !== variable))];
   }
 
   allowReplacing(containers: readonly Container[]): void {
@@ -96,8 +133,9 @@ export class ContainerSite {
   async prepare(service: ComposeService, report: StartReport, peers: DeclaredPeers): Promise<PreparedContainers> {
     await this.#awaitEarlierWatchdog(report);
     const key = JSON.stringify(service.compose.files);
+    const others = peers.list().filter(({ name }) => name !== service.name);
     const batch: Batch = this.#batches.get(key) ?? {
-      project: ComposeProject.read(this.#options, service.compose.files),
+      project: ComposeProject.read(this.#options, service.compose.files, [service, ...others]),
       dependencies: new Map(),
       size: 0,
     };
@@ -108,13 +146,35 @@ export class ContainerSite {
       const start = { ...report, project: await batch.project, batch, peers };
       // The files may have changed while this start waited for a stop.
       if (!peers.isAccepted(service)) throw notStarted(changedFilesSentence);
+      const omitted = describeOmittedFiles(this.#options.runtime.disk, service.compose.files);
+      if (omitted !== null) report.print('note', `${omitted}.`);
+      const { inherited, refusal } = this.#findAddresses(start.project, service);
+      if (refusal !== null) throw notStarted(refusal);
       await this.#requireSafe(start.project, service);
+      this.#inherited.set(service.name, inherited);
+      this.#noteIsolation(start, service.compose.service);
       await this.#startDependencies(start, service.compose.service);
       report.showProgress('Creating its container');
       return await this.#queue(() => this.#create(start, service));
     } finally {
       if (--batch.size === 0) this.#batches.delete(key);
     }
+  }
+
+  /**
+   * Returns the variables that lead the `docker compose` of a command or a check to a temporary project. Until a start
+   * has written the last file, Compose fails, and so never acts on the user's project.
+   */
+  listVariables(entries: readonly ProjectService[]): Record<string, string> {
+    const { temporaryName, directory, docker } = this.#options;
+    const files = entries.find(({ compose }) => compose !== undefined)?.compose?.files;
+    if (temporaryName === null || files === undefined) return {};
+    const separator = docker.platform === 'win32' ? ';' : ':';
+    return {
+      COMPOSE_PROJECT_NAME: temporaryName,
+      COMPOSE_FILE: [...files, locateIsolation(directory)].join(separator),
+      COMPOSE_PATH_SEPARATOR: separator,
+    };
   }
 
   /** Call this once the declared services have stopped. */
@@ -134,6 +194,11 @@ export class ContainerSite {
     }
   }
 
+  #findAddresses({ written, whole, roles, portFacts }: ComposeProject, service: ComposeService): ContainerAddresses {
+    const ownPorts = this.#options.listOwnPorts();
+    return findContainerAddresses(service, { written, whole, roles, entries: portFacts.entries, ownPorts });
+  }
+
   #listForeign({ config }: ComposeProject, services: readonly string[], containers: readonly Container[]): Container[] {
     const foreign = listForeign(containers, { project: config.name, services, owner: this.#owner });
     return foreign.filter(({ Id }) => !this.#replaceable.has(Id));
@@ -143,7 +208,7 @@ export class ContainerSite {
     const [foreign] = this.#listForeign(project, [name], containers);
     if (foreign === undefined) return;
     throw notStarted(
-      `It would replace your container ${foreign.Name}. To allow that, start it in the app, or with “highwater service start”.`,
+      `It would replace your container ${foreign.Name}. To allow that, start it in the app, or with “highwater service start”. A script needs “--replace-containers”.`,
     );
   }
 
@@ -152,18 +217,43 @@ export class ContainerSite {
     { compose: { service: name }, instances }: ComposeService,
   ): Promise<void> {
     const { docker, isTemporary, allowsExternal, temporaryName } = this.#options;
-    const { config, roles } = project;
-    if (roles.replaced.has(name)) throw notStarted(`Highwater takes the place of ${name}, and so does not start it.`);
-    if (isStartedByCompose(config, project.getService(name)) && instances > 1)
-      throw notStarted('It can have only one instance, because it has a hook, or a config or secret without a file.');
-    const containers = await listContainers(docker);
+    const { config, roles, portFacts } = project;
+    const role = roles.replaced.get(name);
+    if (role !== undefined)
+      throw notStarted(`Highwater takes the place of ${name}, because its image or its command is that of a ${role}.`);
+    const need = findNeedForCompose(config, project.getService(name));
+    if (need !== null && instances > 1) throw notStarted(`It can have only one instance, because it has ${need}.`);
     const needed = listNeeded(config, [name], roles.replaced);
+    for (const [each, service] of needed) {
+      const hook = findUnknownHook(service);
+      if (hook !== undefined) throw notStarted(`${each} has a ${hook} hook, which Highwater cannot run.`);
+      // This throws for a required dependency whose profile is not active.
+      for (const [dependency, { required }] of Object.entries(service.depends_on))
+        if (required !== false && !roles.replaced.has(dependency)) project.getService(dependency);
+    }
+    const containers = await listContainers(docker);
     const resolvePath = (path: string): string => docker.resolveMount(path);
-    const facts = { config, replaced: roles.replaced, needed, containers, isTemporary, allowsExternal, resolvePath };
+    const facts = {
+      config,
+      replaced: roles.replaced,
+      needed,
+      containers,
+      portFacts,
+      isTemporary,
+      allowsExternal,
+      resolvePath,
+    };
     const conflict = findConflict(facts);
     if (conflict !== null) throw notStarted(conflict);
     this.#requireReplaceable(project, name, containers);
-    if (temporaryName !== null) this.#cleanup.addTemporaryProject(temporaryName);
+    if (temporaryName === null) return;
+    this.#cleanup.addTemporaryProject(temporaryName);
+    project.writeIsolation();
+  }
+
+  #noteIsolation({ project, print }: Start, name: string): void {
+    if (!this.#options.isTemporary) return;
+    for (const sentence of describeIsolation(name, project.written, project.config)) print('note', sentence);
   }
 
   /** Two commands at once could both create the project's network. */
@@ -199,8 +289,8 @@ export class ContainerSite {
     const stopSeconds = Math.ceil(service.stopTimeoutMs / 1000);
     const created: { id: string; target: OverrideTarget; hasOwnAddress: boolean }[] = [];
     for (let number = 1; number <= service.instances; number++) {
-      const { hasOwnAddress, ...settings } = await this.#routes.configure(project, service, number);
-      const target = { service: name, hosts, instance: { ...settings, owner: this.#owner } };
+      const { hasOwnAddress, settings } = await this.#routes.configure(project, service, number);
+      const target = { service: name, hosts, settings, owner: this.#owner };
       const how = number === 1 ? '--build' : '--no-recreate';
       await project.up(target, ['--no-start', how, `--timeout=${stopSeconds}`, `--scale=${name}=${number}`], start);
       const added = (await this.#list(project, name)).find(({ Id }) => created.every(({ id }) => id !== Id));
@@ -214,18 +304,29 @@ export class ContainerSite {
       created.map(({ id }) => id),
       hasOwnAddress,
     );
-    const { ports } = project.getService(name);
-    const needsCompose = isStartedByCompose(project.config, project.getService(name));
-    const foreground = ['--no-recreate', '--no-log-prefix', `--exit-code-from=${name}`, `--scale=${name}=1`];
+    const config = project.getService(name);
+    // With `--exit-code-from`, Compose would stop the service when the container of a pre_start hook exits.
+    const foreground = ['--no-recreate', '--no-log-prefix', `--scale=${name}=1`];
+    const needsCompose = findNeedForCompose(project.config, config) !== null;
     const viaCompose = needsCompose && created[0] ? project.prepareUp(created[0].target, foreground) : null;
-    return {
-      hasOwnAddress,
-      start(instance) {
-        const { id } = assertDefined(created[instance - 1], 'the container of an instance');
-        const words = viaCompose !== null && project.isUnchanged ? viaCompose : ['start', '--attach', id];
-        return runContainer({ docker, runtime, id, ports, stopTimeoutMs: service.stopTimeoutMs, words });
-      },
+    const run = (instance: number): RunningProgram => {
+      const { id } = assertDefined(created[instance - 1], 'the container of an instance');
+      // The engine alone would start the container without its hooks.
+      if (viaCompose !== null && !project.isUnchanged) return refuseRun(changedFilesSentence);
+      return runContainer({
+        docker,
+        runtime,
+        id,
+        ports: config.ports,
+        stopTimeoutMs: service.stopTimeoutMs,
+        words: viaCompose ?? ['start', '--attach', id],
+        stopHooks: listStopHooks(config, id),
+        inspectRoute: () => this.#routes.inspect(name, id),
+        hideValues: project.hideValues,
+        note: (text) => start.print('note', text),
+      });
     };
+    return { hasOwnAddress, start: run };
   }
 
   async #startDependencies(start: Start, name: string): Promise<void> {
@@ -281,10 +382,13 @@ export class ContainerSite {
       const existing = await this.#list(project, name);
       if (existing.length > 0 && existing.every(({ State }) => State.Running)) return;
       // A dependency that does not use the cluster stays as the user's files describe it, so that the user's own `up` keeps its container.
+      const isRouted = mayUseCluster(project, name);
       const target = {
         service: name,
-        hosts: mayUseCluster(project, name) ? await this.#openRoutes(start, name) : new Map(),
+        hosts: isRouted ? await this.#openRoutes(start, name) : new Map(),
+        settings: isRouted ? await this.#routes.configureDependency(project, name, this.#options.isTemporary) : {},
       };
+      this.#noteIsolation(start, name);
       // Without the present number, Compose would remove the containers that the user has added with `--scale`.
       const options = ['--no-recreate', ...(existing.length > 0 ? [`--scale=${name}=${existing.length}`] : [])];
       if (existing.length === 0) await project.up(target, ['--no-start', ...options], start);
@@ -293,6 +397,7 @@ export class ContainerSite {
           this.#cleanup.addContainer(Id, {
             kind: 'dependency',
             stopSeconds: Config.StopTimeout || dependencyStopSeconds,
+            stopHooks: listStopHooks(project.getService(name), Id),
           });
       await project.up(target, ['--detach', ...options], start);
       start.print('note', `Started its dependency ${name}, which is stopped with the cluster.`);

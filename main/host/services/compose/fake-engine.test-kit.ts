@@ -8,12 +8,27 @@ import type { ProgramExit, RunningProgram } from '../../../runtime/programs.ts';
 import type { Runtime } from '../../../runtime/runtime.ts';
 import { notStarted, projectLabel, projectOf, serviceOf, type Container } from './docker.ts';
 
-type Settings = { labels?: Record<string, string>; environment?: Record<string, string>; extra_hosts?: string[] };
+type Settings = {
+  labels?: Record<string, string>;
+  environment?: Record<string, string>;
+  extra_hosts?: string[];
+  volumes?: object[];
+  ports?: object[];
+  networks?: object;
+  container_name?: unknown;
+};
 type Override = { services: Record<string, Settings | undefined>; networks?: { default: { name: string } } };
+export type FakeConfig = {
+  readonly services: Record<string, { readonly image?: string; readonly profiles?: string[] }>;
+};
 export type FakeContainer = Container & { readonly settings: Settings; detach?: (code: number) => void };
 
 export class FakeEngine implements Docker {
   readonly platform = 'linux';
+  variables: Record<string, string> = {};
+  endpoint = 'unix:///var/run/docker.sock';
+  /** Makes a reading of the files fail with this reason if it enables the profile. Every reading enables the profile ''. */
+  readonly readErrors = new Map<string, string>();
   containers: FakeContainer[] = [];
   readonly networks = new Set<string>();
   readonly commands: string[] = [];
@@ -29,10 +44,10 @@ export class FakeEngine implements Docker {
   readonly startErrors = new Map<string, string>();
   readonly ignoresTerm = new Set<string>();
   readonly #runtime: Pick<Runtime, 'clock' | 'disk'>;
-  readonly #config: object;
+  readonly #config: FakeConfig;
   #count = 0;
 
-  constructor(runtime: Pick<Runtime, 'clock' | 'disk'>, config: object) {
+  constructor(runtime: Pick<Runtime, 'clock' | 'disk'>, config: FakeConfig) {
     this.#runtime = runtime;
     this.#config = config;
   }
@@ -91,7 +106,8 @@ export class FakeEngine implements Docker {
     const named = this.containers.filter(({ Id }) => words.includes(Id));
     const project = /project(?:-name)?=(\S+)/.exec(line)?.[1];
     if (line.startsWith('compose version')) return this.version;
-    if (line.startsWith('compose')) return JSON.stringify({ ...this.#config, ...(project && { name: project }) });
+    if (line.startsWith('compose')) return this.#readConfig(words, project);
+    if (line.startsWith('context inspect')) return this.endpoint;
     if (line.startsWith('info')) return JSON.stringify({ OperatingSystem: this.operatingSystem });
     if (line.startsWith('container inspect')) return JSON.stringify(named);
     if (line.startsWith('network ls'))
@@ -117,6 +133,16 @@ export class FakeEngine implements Docker {
     void pause(this.#runtime.clock, 100).then(() => {
       const target = words.at(-1) ?? '';
       if (words[0] === 'start') return this.#attach(this.find(target), print, exit);
+      // In the foreground, Compose does not pass on the container's exit code.
+      if (words.includes('--no-log-prefix'))
+        return this.#attach(
+          assertDefined(
+            this.containers.findLast((each) => serviceOf(each) === target),
+            target,
+          ),
+          print,
+          () => exit(0),
+        );
       const failure = this.pulls.get(target);
       if (failure === undefined) return exit(this.#up(words, target));
       print(`Image ${target} Pulling`);
@@ -131,6 +157,23 @@ export class FakeEngine implements Docker {
       signal: () => (exit(137), true),
       shutDown: () => undefined,
     };
+  }
+
+  #readConfig(words: readonly string[], project: string | undefined): string {
+    const all = Object.entries(this.#config.services);
+    const known = all.flatMap(([, { profiles = [] }]) => profiles);
+    if (words.includes('--profiles')) return known.join('\n');
+    const named = words.flatMap((word) => /^--profile=(.*)/.exec(word)?.[1] ?? []);
+    const chosen = named.length > 0 ? named : [this.variables['COMPOSE_PROFILES'] ?? ''];
+    const active = chosen.includes('*') ? known : chosen;
+    for (const [profile, reason] of this.readErrors)
+      if (profile === '' || active.includes(profile)) throw new Error(reason);
+    const enabled = all.filter(([, { profiles }]) => profiles?.some((each) => active.includes(each)) ?? true);
+    return JSON.stringify({
+      ...this.#config,
+      services: Object.fromEntries(enabled),
+      ...(project && { name: project }),
+    });
   }
 
   #select(project: string, service: string): FakeContainer[] {

@@ -23,7 +23,7 @@ function judge(
     Id: '1',
     Name: 'postgres',
     State: { Status: 'running', Running: isRunning, ExitCode: 0, Error: '' },
-    Config: { Labels: { [projectLabel]: 'shop' } },
+    Config: { Labels: { [projectLabel]: 'shop', 'com.docker.compose.project.working_dir': '/shop' } },
     Mounts: [
       { Type: 'bind', Source: source, RW: true },
       { Type: 'bind', Source: '/', RW: false },
@@ -37,6 +37,7 @@ function judge(
     replaced: new Map(),
     needed,
     containers: [users],
+    portFacts: { entries: [], needed, shell: {} },
     isTemporary,
     allowsExternal,
     resolvePath,
@@ -62,6 +63,7 @@ test.each([bind('/shop/data'), bind('/shop'), bind('/shop/data/wal'), bind('/lin
 );
 
 test.each([
+  ['/shop/data', '/run/desktop/mnt/host/wsl/docker-desktop-bind-mounts/Ubuntu/0f3a'],
   ['/Users/ann/data', '/host_mnt/Users/ann/data'],
   ['C:\\Users\\ann\\data', '/run/desktop/mnt/host/c/Users/ann/data'],
 ])('the folder %s is recognized by its path in Docker Desktop', (own, source) => {
@@ -77,6 +79,7 @@ test.each([
 
 test('a taken name is refused even if its container is stopped, and a taken port only while it runs', () => {
   expect(judge({ container_name: 'postgres' }, { isRunning: false })).toContain('another container has that name');
+  expect(judge({ container_name: 'postgres' }, { isTemporary: false })).not.toMatch(/remove/i);
   const publishing = { ports: [{ published: '5432', host_ip: '127.0.0.1' }] };
   expect(judge(publishing)).toContain('port 5432, which the container postgres uses');
   expect(judge(publishing, { isRunning: false })).toBeNull();

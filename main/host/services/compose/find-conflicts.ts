@@ -1,7 +1,10 @@
 // Decides whether starting some Compose services would touch the user's own containers or data. This module does no I/O.
+//
+// No advice may be to remove a container or a volume, or be a step after which the start would change the same data.
 
-import type { ComposeConfig, ServiceConfig } from './compose-config.ts';
+import { findBoundFolder, findWritableFolder, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
 import { ownerLabel, projectOf, serviceOf, type Container } from './docker.ts';
+import { checkTextOf, findPortUser, toCommandText, type PortFacts } from './find-port-user.ts';
 
 export type ConflictFacts = {
   readonly config: ComposeConfig;
@@ -11,6 +14,7 @@ export type ConflictFacts = {
   readonly needed: ReadonlyMap<string, ServiceConfig>;
   /** All of the engine's containers. */
   readonly containers: readonly Container[];
+  readonly portFacts: PortFacts;
   readonly isTemporary: boolean;
   readonly allowsExternal: boolean;
   /** Resolves the symbolic links of a path. */
@@ -29,12 +33,12 @@ export function findConflict(facts: ConflictFacts): string | null {
     const others = containers.filter((each) => projectOf(each) !== config.name || serviceOf(each) !== name);
     const conflict =
       findTakenName(name, service, others) ??
-      findTakenPort(name, service, others) ??
+      findTakenPort(name, service, others, facts) ??
       (isTemporary && !allowsExternal ? findExternal(name, service, config) : null) ??
-      (isTemporary ? findSharedFolder(name, service, facts) : null);
+      (isTemporary ? (findSharedFolder(name, service, facts) ?? findTwinOnHost(name, service, others)) : null);
     if (conflict !== null) return conflict;
   }
-  return null;
+  return isTemporary && !allowsExternal ? findForeignExec(facts) : null;
 }
 
 /** Returns the containers of the given services that this cluster has not created. */
@@ -51,13 +55,19 @@ export const listForeign = (
 
 function findTakenName(name: string, { container_name: fixed }: ServiceConfig, others: readonly Container[]) {
   if (!others.some(({ Name }) => Name === fixed)) return null;
-  return `The Compose file names the container of ${name} “${fixed}”, and another container has that name. Remove that container, or “container_name” from the file.`;
+  return `The Compose file names the container of ${name} “${fixed}”, and another container has that name. Choose another “container_name” in the file.`;
 }
 
 const isAnyAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address);
 
-function findTakenPort(name: string, { ports }: ServiceConfig, others: readonly Container[]): string | null {
-  for (const { published, host_ip: address = '', protocol = 'tcp' } of ports) {
+function findTakenPort(
+  name: string,
+  { ports }: ServiceConfig,
+  others: readonly Container[],
+  facts: ConflictFacts,
+): string | null {
+  for (const port of ports) {
+    const { published, host_ip: address = '', protocol = 'tcp' } = port;
     const isSame = ({ HostIp, HostPort }: { HostIp: string; HostPort: string }): boolean =>
       HostPort === String(published) && (HostIp === address || isAnyAddress(HostIp) || isAnyAddress(address));
     const holder = others.find(
@@ -65,15 +75,35 @@ function findTakenPort(name: string, { ports }: ServiceConfig, others: readonly 
         State.Running &&
         Object.entries(NetworkSettings.Ports).some(([key, bound]) => key.endsWith(protocol) && bound.some(isSame)),
     );
-    if (holder !== undefined)
-      return `${name} publishes port ${published}, which the container ${holder.Name} uses. Stop that container, or change the port.`;
+    if (holder === undefined) continue;
+    const taken = `${name} publishes port ${published}, which the container ${holder.Name} uses`;
+    if (!facts.isTemporary) return `${taken}. Stop that container, or change the port.`;
+    const user = findPortUser(name, port, facts.portFacts);
+    return `${taken}, so ${user} or its check could reach that container instead. Stop it while this cluster runs.`;
   }
   return null;
 }
 
-/** A local volume with the option `bind` is a folder of this machine. */
-const findBoundFolder = ({ driver_opts: options }: ComposeConfig['volumes'][string]): string | null =>
-  /\br?bind\b/.test(String(options['o'])) ? String(options['device']) : null;
+/** Both containers would use the same ports, so the temporary services would reach the one that started first. */
+function findTwinOnHost(name: string, { network_mode: mode }: ServiceConfig, others: readonly Container[]) {
+  const twin = others.find((each) => each.State.Running && serviceOf(each) === name);
+  if (mode !== 'host' || twin === undefined) return null;
+  return `${name} uses this machine’s network, so the services could reach your container ${twin.Name} instead. Stop it while this cluster runs.`;
+}
+
+/** Only `docker compose exec` follows a temporary project. A container's name still belongs to the user's container. */
+function findForeignExec({ config, containers, portFacts }: ConflictFacts): string | null {
+  for (const entry of portFacts.entries) {
+    const text = `${toCommandText(entry.command)}\n${checkTextOf(entry)}`;
+    const words = [...text.matchAll(/\bdocker(?: container)? exec((?: +-\S+(?: +[^-\s]\S*)?)* +\S+)/g)].flatMap(
+      ([, rest = '']) => rest.split(/[\s"']+/),
+    );
+    const target = containers.find((each) => projectOf(each) !== config.name && words.includes(each.Name));
+    if (target === undefined) continue;
+    return `${entry.name} or its check runs “docker exec” in your own container ${target.Name}. Write “docker compose exec -T ${serviceOf(target) ?? 'SERVICE'}”, which reaches the temporary project.`;
+  }
+  return null;
+}
 
 function findExternal(name: string, service: ServiceConfig, config: ComposeConfig): string | null {
   const volumes = service.volumes.flatMap(
@@ -93,7 +123,7 @@ function findExternal(name: string, service: ServiceConfig, config: ComposeConfi
     ...service.external_links.map((each) => `container ${each.split(':')[0]}`),
   ];
   if (external === undefined) return null;
-  return `${name} uses the external ${external}, so a temporary cluster could change your own data. Add --allow-external to accept that.`;
+  return `${name} uses the external ${external}, so a temporary cluster could change your own data. Give the project one of its own in the Compose file. With --allow-external, the containers use yours, and your folders too.`;
 }
 
 /** Docker Desktop can report a folder by its path in the virtual machine. */
@@ -106,21 +136,22 @@ function normalizePath(path: string): string {
 function findSharedFolder(name: string, service: ServiceConfig, facts: ConflictFacts): string | null {
   const { config, containers, resolvePath } = facts;
   const normalize = (path: string): string => normalizePath(resolvePath(path));
-  const folders = service.volumes.flatMap(({ type, source = '', read_only: isReadOnly }) => {
-    if (isReadOnly === true || source.endsWith('.sock')) return [];
-    const volume = config.volumes[source];
-    return type === 'bind' ? source.replaceAll('$$', '$') : ((volume && findBoundFolder(volume)) ?? []);
-  });
-  for (const folder of folders) {
+  for (const folder of service.volumes.flatMap((mount) => findWritableFolder(config, mount) ?? [])) {
     const own = normalize(folder);
-    // A monitoring tool mounts the whole disk read-only, which must not prevent every drill.
-    const overlaps = ({ Type, Source, RW }: Container['Mounts'][number]): boolean =>
-      Type === 'bind' && (normalize(Source).startsWith(own) || (RW && own.startsWith(normalize(Source))));
+    const overlaps = (path: string): boolean => normalize(path).startsWith(own) || own.startsWith(normalize(path));
+    const writesToFolder = ({ Mounts, Config }: Container): boolean =>
+      Mounts.some(({ Type, Source, RW }) => {
+        if (Type !== 'bind' || !RW) return false;
+        // On WSL 2, Docker Desktop can report a hash for the folder, which then counts as the folder of its project.
+        if (!Source.includes('/docker-desktop-bind-mounts/')) return overlaps(Source);
+        const projectFolder = Config.Labels['com.docker.compose.project.working_dir'];
+        return projectFolder !== undefined && overlaps(projectFolder);
+      });
     const user = containers.find(
-      (each) => each.State.Running && projectOf(each) !== config.name && each.Mounts.some(overlaps),
+      (each) => each.State.Running && projectOf(each) !== config.name && writesToFolder(each),
     );
     if (user !== undefined)
-      return `${name} would write to ${folder}, which your running container ${user.Name} uses. Stop that container first.`;
+      return `${name} would write to ${folder}, which your running container ${user.Name} uses. Mount it read-only in the Compose file, or use a volume in its place.`;
   }
   return null;
 }
