@@ -3,6 +3,13 @@
 
 import type { RecordIdKind } from '../contract/program-settings.ts';
 import {
+  isNamedAsId,
+  listFields,
+  listUniquePaths,
+  pathOf,
+  type Fields,
+} from '../drills/program-under-test/record-fields.ts';
+import {
   isArray,
   isObject,
   JsonNumber,
@@ -34,8 +41,6 @@ export type SampleTemplate = {
   readonly linkedCount: number;
   readonly isBinary: boolean;
 };
-
-type Fields = ReadonlyMap<string, string>;
 
 const placeholder = '{id}';
 const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
@@ -73,31 +78,8 @@ export function parseSampleRecord(line: string): SampleRecord {
 
 const textOf = (value: Json): string | null =>
   value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : null;
-const pathOf = (parent: string, name: string): string =>
-  /^[A-Za-z_]\w*$/.test(name) ? `${parent}.${name}` : `${parent}[${JSON.stringify(name)}]`;
 
-function listScalars(value: Json, path: string): [string, string][] {
-  if (isObject(value)) return [...value].flatMap(([name, each]) => listScalars(each, pathOf(path, name)));
-  const text = textOf(value);
-  return text === null || text === '' ? [] : [[path, text]];
-}
-
-/** Returns the texts and numbers of a record by their expressions, such as `value.orderId`. The key is first. */
-const listFields = ({ key, value }: SampleRecord): Fields =>
-  new Map([...listScalars(key, 'key'), ...listScalars(value, 'value')]);
-
-const isNamedAsId = (path: string): boolean =>
-  path === 'key' || /(?:[._](?:id|uuid)|[a-z](?:Id|ID|Uuid))"?\]?$/.test(path);
 const kindOf = (id: string): RecordIdKind => (uuidPattern.test(id) ? 'uuid' : /^\d+$/.test(id) ? 'integer' : 'text');
-
-/** Returns the fields that differ between the records, with the likeliest ids first. A retry may repeat a few of them. */
-function listUniquePaths(records: readonly Fields[]): string[] {
-  const unique = [...new Set(records.flatMap((fields) => [...fields.keys()]))].filter((path) => {
-    const values = records.flatMap((fields) => fields.get(path) ?? []);
-    return values.length > records.length / 2 && new Set(values).size >= values.length * 0.9;
-  });
-  return unique.toSorted((one, other) => Number(isNamedAsId(other)) - Number(isNamedAsId(one)));
-}
 
 type Link = { readonly inputPath: string; readonly resultPath: string; readonly ids: ReadonlySet<string> };
 

@@ -7,9 +7,8 @@ import { SearchableRecord } from '../../records/io/record-scope.ts';
 import { SchemaCache, type SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { compareDecimalStrings } from '../../serde/json/exact-number.ts';
-import { JsonNumber } from '../../serde/json/json-tree.ts';
-import { DecimalValue } from '../../serde/schemas/typed-values.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
+import { listFields, toFieldText, type Fields } from './record-fields.ts';
 
 export type ReadIds = (partition: number, record: StoredRecord) => readonly string[];
 
@@ -34,6 +33,17 @@ export class RecordIds {
 
   /** Looks up the schemas of these records. Throws if a lookup fails, so that no record is skipped undecoded. */
   async prepare(topic: string, records: readonly StoredRecord[]): Promise<ReadIds> {
+    const decoder = await this.#createDecoder(topic, records);
+    return (partition, record) => this.#idsIn(new SearchableRecord(partition, record, decoder));
+  }
+
+  /** Returns the fields of each record, among which an id can be chosen. Throws if a lookup of a schema fails. */
+  async listFields(topic: string, records: readonly StoredRecord[]): Promise<Fields[]> {
+    const decoder = await this.#createDecoder(topic, records);
+    return records.map((record) => listFields(new SearchableRecord(0, record, decoder)));
+  }
+
+  async #createDecoder(topic: string, records: readonly StoredRecord[]): Promise<RecordDecoder> {
     const table = this.#schemas.tableFor(topic);
     const decoder = new RecordDecoder(topic, undefined, table);
     for (let missing = decoder.missingSchemas(records); missing !== null; missing = decoder.missingSchemas(records)) {
@@ -42,16 +52,13 @@ export class RecordIds {
     for (const lookup of [...table.key.known.values(), ...table.value.known.values()]) {
       if (lookup.status === 'failed') throw new Error(lookup.reason);
     }
-    return (partition, record) => this.#idsIn(new SearchableRecord(partition, record, decoder));
+    return decoder;
   }
 
   /** A result that covers several records, such as a batch, has a list of ids. */
   #idsIn(scope: FilterVariables): readonly string[] {
     try {
-      return [this.#idOf(scope)].flat().flatMap((id) => {
-        if (id instanceof JsonNumber) return [id.text];
-        return ['string', 'number', 'bigint'].includes(typeof id) || id instanceof DecimalValue ? [String(id)] : [];
-      });
+      return [this.#idOf(scope)].flat().flatMap((id) => toFieldText(id) ?? []);
     } catch {
       // The user's expression for extracting the id (`match`) failed, so treat the record as having no id.
       return [];
