@@ -61,8 +61,8 @@ const adviseOnOffsetReset = (library: LibrarySettings): AdviceByLibrary => ({
     'Restore the job from its latest checkpoint, and start from OffsetsInitializer.earliest() where there is none.',
   spark: 'Set checkpointLocation, and startingOffsets to earliest.',
   bytewax: 'Run the dataflow with a recovery directory (-r), and with starting_offset=OFFSET_BEGINNING.',
-  own: 'Save its positions and resume from them. Where there is none, start at the earliest offset.',
-  other: `Start at the earliest offset where none is committed${citeChoice(library, 'startAtEarliest')}.`,
+  own: 'Read in a consumer group, or save its positions and resume from them. Where there is none, start at the earliest offset.',
+  other: `Keep the same group id across restarts, and start at the earliest offset where none is committed${citeChoice(library, 'startAtEarliest')}.`,
 });
 
 /** Returns each library's fix for a producer with these `acks` and without idempotence. */
@@ -89,7 +89,7 @@ function buildProducerAdvice(acks: number): AdviceByLibrary {
 
 const isolationEffect = 'Consumers of the results then need read_committed, and see them only after each commit.';
 
-const adviseOnTransactions = (library: LibrarySettings): AdviceByLibrary => ({
+const adviseOnTransactions = (library: LibrarySettings, { hasExternalSink }: TestedProgramTraits): AdviceByLibrary => ({
   flink: `Build the KafkaSink with DeliveryGuarantee.EXACTLY_ONCE and a transactional id prefix, and enable checkpoints. ${isolationEffect}`,
   streams: `Set processing.guarantee=exactly_once_v2. ${isolationEffect}`,
   own: 'Store results and positions atomically. Or make the effect harmless when repeated, for example by a unique key.',
@@ -98,8 +98,10 @@ const adviseOnTransactions = (library: LibrarySettings): AdviceByLibrary => ({
   kafkajs: `Use a producer with a transactionalId, and transaction.sendOffsets() with the results. ${isolationEffect} Or make the effect harmless when repeated.`,
   java: `Set transactional.id and write results and offsets in one transaction (sendOffsetsToTransaction). ${isolationEffect} Or make the effect harmless when repeated.`,
   librdkafka: `Set transactional.id and write results and offsets in one transaction (send_offsets_to_transaction). ${isolationEffect} Or make the effect harmless when repeated.`,
-  'kafka-go':
-    'Make the effect harmless when repeated, for example by a unique key. The Writer of kafka-go has no transactions.',
+  ...(!hasExternalSink && {
+    'kafka-go':
+      'Make the effect harmless when repeated, for example by a unique key. The Writer of kafka-go has no transactions.',
+  }),
   other: `Give the producer a ${nameSetting(library, 'transactionalId')}, and write results and offsets in one transaction. ${isolationEffect} Or make the effect harmless when repeated, for example by a unique key.`,
 });
 
@@ -113,11 +115,15 @@ const adviseOnTransactionalId = (library: LibrarySettings): AdviceByLibrary => (
 const exitOnFailureAdvice: AdviceByLibrary = {
   kafkajs:
     'kafkajs stops its consumer after an error that it can’t retry, but the process keeps running. End the process on consumer.events.CRASH when payload.restart is false, so that it is restarted.',
+  sarama:
+    'Call Consume in a loop, because it returns without an error at each rebalance. Exit the process on a permanent error.',
   other: 'Exit the process when its consumer or producer fails permanently, so that it is restarted.',
 };
 
 function adviseOnWrongResults(library: LibrarySettings, traits: TestedProgramTraits): AdviceByLibrary {
-  const onRepeats = selectAdvice(adviseOnTransactions(library), traits).replace(/^./, (letter) => letter.toLowerCase());
+  const onRepeats = selectAdvice(adviseOnTransactions(library, traits), traits).replace(/^./, (letter) =>
+    letter.toLowerCase(),
+  );
   return {
     other: `If inputs are missing from the results, commit or save a position only after their effect is stored. If they count twice: ${onRepeats}`,
   };
@@ -139,6 +145,11 @@ type Row = {
 
 const adviceTable = {
   'commits-first': { change: commitOrderAdvice, price: repeatEffect, code: commitOrderCode },
+  'marks-first': {
+    change:
+      'If it marks an id as handled to skip duplicates, set that mark only after the result is safe, or in the same transaction.',
+    price: repeatEffect,
+  },
   'exits-with-work': {
     change: 'On SIGTERM, stop reading, finish the work and flush the producer. Only then commit and close.',
     price: slowStopEffect,

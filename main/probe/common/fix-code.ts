@@ -95,3 +95,14 @@ export const shutdownCode: CodeByLibrary = {
     'client.Close()',
   ],
 };
+
+/** The statements are the same in PostgreSQL and SQLite. */
+export const idempotentWriteCode: FixLines = {
+  title: 'SQL',
+  lines: [
+    'CREATE TABLE handled (id text PRIMARY KEY);',
+    '-- For each input, in the same transaction as its effect:',
+    'INSERT INTO handled (id) VALUES ($1) ON CONFLICT DO NOTHING;',
+    '-- Apply the effect only if that inserted a row. Give an API the id as its idempotency key.',
+  ],
+};

@@ -59,12 +59,18 @@ export type AdviceByLibrary = Readonly<
   readonly other: string;
 };
 
+const findLibrary = (text: string) => libraries.find(([, pattern]) => pattern.test(text))?.[0];
+
+/** The default client ids of the libraries that report no name, or only that of the client beneath them. */
+const defaultClientIds =
+  /^(?:kafkajs$|sarama$|faststream(?=-)|nestjs(?=-)|aiokafka(?=-)|kafka-python(?=-))|(?<=segmentio\/)kafka-go/;
+
 /** Returns the names of the program's settings. They are unknown under a framework that hides its client. */
 export function findProgramSettings({ hints }: Pick<TestedProgramTraits, 'hints'>): LibrarySettings {
   const text = hints.join(' ').toLowerCase();
   if (engines.some(([, pattern]) => pattern.test(text))) return librarySettings.unknown;
   if (text.includes('confluent-kafka-dotnet')) return librarySettings['confluent-dotnet'];
-  const [library = 'unknown'] = libraries.find(([, pattern]) => pattern.test(text)) ?? [];
+  const library = findLibrary(text) ?? 'unknown';
   const frameworks = { spring: 'java', nestjs: 'kafkajs', faststream: 'unknown' } as const;
   return librarySettings[
     library === 'spring' || library === 'nestjs' || library === 'faststream' ? frameworks[library] : library
@@ -79,6 +85,8 @@ export function selectAdvice(advice: AdviceByLibrary, traits: TestedProgramTrait
     usesShareGroup ? advice.share : undefined,
     // FastStream's settings apply to every kind of sink, unlike those of the other frameworks.
     text.includes('faststream') ? advice.faststream : undefined,
+    // So does the way in which kafka-go reads.
+    findLibrary(text) === 'kafka-go' ? advice['kafka-go'] : undefined,
     hasExternalSink ? advice.external : undefined,
     onlyProduces ? advice.producer : undefined,
     engine === undefined ? undefined : advice[engine],
@@ -92,15 +100,15 @@ export function selectAdvice(advice: AdviceByLibrary, traits: TestedProgramTrait
 }
 
 /**
- * Returns the names of the libraries of a service's clients. KafkaJS reports none, and is known only by its default
- * client id. A framework that hides its client is known by its client ids, and is returned instead of that client.
+ * Returns the names of the libraries of a service's clients. Some report none, and are known only by their default
+ * client ids. A framework that hides its client is known by its client ids, and is returned instead of that client.
  */
 export function listSoftware(clients: readonly ServiceClient[]): string[] {
   const frameworks = clients.flatMap(({ clientId }) =>
     engines.flatMap(([, pattern]) => pattern.exec(clientId.toLowerCase())?.[0] ?? []),
   );
   const reported = clients.flatMap(
-    ({ clientId, software }) => software?.name ?? (clientId === 'kafkajs' ? clientId : []),
+    ({ clientId, software }) => defaultClientIds.exec(clientId)?.[0] ?? software?.name ?? [],
   );
   return [...new Set(frameworks.length > 0 ? frameworks : reported)].sort();
 }
