@@ -11,7 +11,7 @@ import { listWeakLines } from '../../main/project/grow-project.ts';
 import type { Project } from '../../main/project/project.ts';
 import { runInBackground } from '../../main/runtime/node/background-program.ts';
 import { listWeakTopics } from '../../main/service-drill/cluster-fitness.ts';
-import { describeDrill, describePlan } from '../../main/service-drill/common/headline.ts';
+import { describeCopies, describeDrill, describePlan } from '../../main/service-drill/common/headline.ts';
 import { renderReport, summarizeDrill } from '../../main/service-drill/common/reports.ts';
 import { interruptDrill, judgeDrill } from '../../main/service-drill/common/service-verdict.ts';
 import { commands, serviceDrillOptions } from './command-table.ts';
@@ -82,7 +82,9 @@ async function drillRunningCluster(parsed: Arguments, criteria: Criteria, io: Co
     io.note(`Cluster: ${escapeToOneLine(target.label)}`);
     if (plan.obstacles.length > 0) return report(refuse(plan), parsed, io);
     const { summary, risk } = describePlan(plan);
-    const text = [summary, risk ?? [], plan.external ? describeExternalVariables(plan.external) : []]
+    const copiesFor = parsed.values.copies ? [...(plan.readers ?? [])] : [];
+    const copies = copiesFor.length > 0 ? describeCopies(copiesFor) : [];
+    const text = [summary, risk ?? [], copies, plan.external ? describeExternalVariables(plan.external) : []]
       .flat()
       .map(escapeToOneLine)
       .join('\n');
@@ -90,7 +92,7 @@ async function drillRunningCluster(parsed: Arguments, criteria: Criteria, io: Co
     const confirmed = plan.drill.services.filter(canLoseRecords).map(({ name }) => name);
     // Only the prompt confirms what the plan lists. A script needs --allow-external.
     const answered = !parsed.values.yes && { confirmed, ...(plan.external && { allowsExternal: true }) };
-    return report(await follow(connection, { ...criteria, ...answered }, io), parsed, io);
+    return report(await follow(connection, { ...criteria, ...answered, copiesFor }, io), parsed, io);
   } finally {
     connection.close();
   }
@@ -106,6 +108,7 @@ async function drillTemporaryCluster(
     service: _service,
     'max-wait': _maxWait,
     strict: _strict,
+    copies,
     unchecked: _unchecked,
     report: _report,
     junit: _junit,
@@ -122,7 +125,9 @@ async function drillTemporaryCluster(
       brokerCount: integerOption({ values, positionals: [] }, 'brokers'),
       allowsExternal: criteria.allowsExternal === true,
     });
-  const input = { ...criteria, names, ...(grownFrom !== undefined && { grownFrom }) };
+  // A cluster in --data is kept, together with the copies.
+  const copiesFor = copies || ofRun.data === undefined ? ('all' as const) : [];
+  const input = { ...criteria, names, copiesFor, ...(grownFrom !== undefined && { grownFrom }) };
   const drill = (setting: CommandSetting) => drillWithCommand(setting, input, project, io);
   const outcome = await withTemporaryCluster({ values, positionals: [] }, command, drill, {
     growsProject,

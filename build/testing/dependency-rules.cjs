@@ -60,7 +60,7 @@ const layers = {
   'main/drills': 'common guarantees clients *',
   'main/drills/common': 'what-if explore templates on-call',
   'main/producers': 'common * losses trials',
-  'main/service-drill': 'common inputs * repeat',
+  'main/service-drill': 'common promises inputs * repeat',
   'main/project': 'common * clone',
   app: 'browser cli electron simulator',
   renderer: 'theme engine text ui state features views testing dev',

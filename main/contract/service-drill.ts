@@ -5,7 +5,14 @@ import type { ExternalVariable } from './declared-services.ts';
 import type { Interval } from '../core/interval.ts';
 import type { BrokerEngineView } from '../core/settings/broker-engine.ts';
 import type { ProducerOutcome } from './producer-fix.ts';
-import type { ComparisonObstacle, InputComparison } from './unanswered-inputs.ts';
+import type { DeliveryGuarantee } from './probe-views.ts';
+import type {
+  ComparisonObstacle,
+  InputComparison,
+  InputPlace,
+  ResultDoubt,
+  ResultEvidence,
+} from './unanswered-inputs.ts';
 import type { Wait } from './waits.ts';
 
 export const brokerFailureKinds = ['restart', 'crash', 'cut', 'freeze', 'rack'] as const;
@@ -23,9 +30,11 @@ export type BrokerFailure = { readonly kind: BrokerFailureKind; readonly brokerI
 export type Restart = {
   readonly kind: RestartKind;
   readonly serviceNames: readonly string[];
-  /** A kill comes while the writes of a service are outstanding, or directly after its commit. */
-  readonly aim?: 'writes' | 'commit';
+  readonly aim?: KillAim;
 };
+
+/** A kill comes while the writes of a service are held, directly after its commit, or while its commit is held. */
+export type KillAim = 'writes' | 'commit' | 'uncommitted';
 
 /** The target of a failure is either brokers or services. */
 export type PlannedFailure = BrokerFailure | Restart;
@@ -87,22 +96,33 @@ export type DrilledService = {
   readonly lacksAddress?: true;
   /** Set if its process is unknown, as in a container. Unrelated programs can share a `defaultId`. */
   readonly knownOnlyBy?: 'ownId' | 'defaultId';
+  /** Set if it reads without a group. */
+  readonly lacksGroup?: true;
   readonly hadTraffic: boolean;
   /** Set while the cluster has recovered from a failure, and the drill still waits for this service. */
   readonly isAwaited?: true;
   /** The kinds of failure that it has met at its leaders and at all its coordinators. */
   readonly metKinds: readonly FailureKind[];
-  /** Set if it only reads without a group, so that the brokers cannot show whether it continued. */
-  readonly isUnobservable: boolean;
+  /** Set if it is declared, and has exited so often that Highwater no longer starts it. */
+  readonly isInCrashLoop?: true;
   readonly producers: readonly DrilledProducer[];
-  /** Set if its results are the ids that its `check` command prints. */
   readonly hasCheck?: true;
-  /** Null if its inputs have not been compared with its results. */
+  /** The guarantee that the project file expects of it, if it names one. */
+  readonly expect?: DeliveryGuarantee;
+  /** Set if repeated inputs can fail it, so that one of its kills drops a commit. */
+  readonly dropsCommit?: true;
+} & ResultJudgement;
+
+/** The conclusions about the results of a service, which a pure function draws from the drill's history. */
+export type ResultJudgement = {
+  /** Null if its missing inputs cannot be counted. */
   readonly inputs: InputComparison | null;
-  /** The reason why `inputs` is null. Absent if the service reads nothing, or if no comparison has been tried. */
+  /** Absent until the drill has evidence that decides its results. */
+  readonly evidence?: ResultEvidence;
   readonly obstacle?: ComparisonObstacle;
-  /** For each failure, the results that it wrote for inputs that already had one. Null or absent if they cannot be counted. */
-  readonly repeatedResults?: readonly number[] | null;
+  readonly doubt?: ResultDoubt;
+  /** The results that followed the result of a later input with the same key. Absent if there are none. */
+  readonly reorderedCount?: number;
 };
 
 /** The way in which a service did not come back: its process ended, or it stopped reading or writing. */
@@ -145,6 +165,16 @@ export type ServiceEffect = {
   readonly session?: LeftoverSession;
   /** Set if it had to be killed in a deploy, this long after SIGTERM. */
   readonly killedAfterMs?: number;
+  /** Set if it exited with an error after SIGTERM in a deploy. */
+  readonly exitCode?: number;
+  /** The new inputs that it committed while its writes were held. Absent if there are none, or if ids decide. */
+  readonly committedAhead?: number;
+  /** The results beyond those that an input gets in calm times. Absent if its results have no ids. */
+  readonly repeatedResults?: Interval;
+  /** The inputs whose ids its `check` printed more often than in calm times. Absent if there are none. */
+  readonly repeatedEffects?: { readonly count: number; readonly places: readonly InputPlace[] };
+  /** Set if its `verify` command first failed after this failure. */
+  readonly hasWrongResults?: true;
 };
 
 export type DrilledFailure = PlannedFailure & {
@@ -178,6 +208,8 @@ export type DrillCriteria = {
   readonly traffic?: readonly string[];
   /** The services that Highwater runs, and that the drill may stop and kill. Absent if there are none. */
   readonly restarted?: readonly string[];
+  /** The readers that may receive copies of inputs, or `all` on a temporary cluster. Absent if the drill writes none. */
+  readonly copiesFor?: readonly string[] | 'all';
 };
 
 /** The part of an earlier drill that a drill repeats: the failures in which these services failed or were undecided. */
@@ -190,7 +222,7 @@ export type ServiceDrill = {
   readonly drillId: string;
   readonly startedWallMs: number;
   readonly elapsedMs: number;
-  readonly phase: 'waiting' | 'failing' | 'recovering' | 'concluding' | 'over';
+  readonly phase: 'waiting' | 'failing' | 'recovering' | 'concluding' | 'asking' | 'over';
   readonly profile: 'laptop' | 'kafka';
   readonly engine: BrokerEngineView | undefined;
   readonly criteria: DrillCriteria;
@@ -226,6 +258,8 @@ export type ServiceDrillPlan = {
   readonly stopped?: Readonly<Record<'accepted' | 'unaccepted', readonly string[]>>;
   /** If it is set, the drill starts only with `allowsExternal`. */
   readonly external?: readonly ExternalVariable[];
+  /** The services that would handle the copies of inputs, including those that the drill does not judge. */
+  readonly readers?: readonly string[];
 };
 
 export const isServiceDrillId = (id: string): boolean => id.startsWith('services.');

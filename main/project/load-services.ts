@@ -21,20 +21,26 @@ type FileService = NonNullable<ProjectFile['services']>[string];
 const toCommand = (command: NonNullable<FileService['command']>): CommandService['command'] =>
   typeof command === 'string' ? command.trim() : command.map(String);
 
-function loadCheck({ check, match }: FileService, problem: (key: string, message: string) => void) {
-  const command = check === undefined ? undefined : toCommand(check);
-  if (command === undefined || command === 'none') {
-    if (match !== undefined) problem('match', 'needs a check command, which prints the ids');
-    return command;
-  }
-  if (typeof command === 'string' && command.toLowerCase() === 'none') problem('check', 'write none in lower case');
-  if ([command].flat()[0] === '') problem('check', 'must name a program, or be none');
+/** Loads the keys with which a drill judges the results of a service. */
+function loadCheck({ check, verify, match, expect }: FileService, problem: (key: string, message: string) => void) {
+  const [checkCommand, verifyCommand] = [check, verify].map((each) =>
+    each === undefined ? undefined : toCommand(each),
+  );
+  if ([checkCommand].flat()[0] === '') problem('check', 'must name a program, or be none');
+  if ([verifyCommand].flat()[0] === '') problem('verify', 'must name a program');
+  if (checkCommand !== 'none' && String(checkCommand).toLowerCase() === 'none')
+    problem('check', 'write none in lower case');
   try {
     compileValueExpression(match ?? 'key');
   } catch (error) {
     problem('match', errorMessage(error));
   }
-  return { command, match: match ?? 'key' };
+  return {
+    ...(checkCommand && { check: checkCommand === 'none' ? ('none' as const) : { command: checkCommand } }),
+    ...(verifyCommand && { verify: { command: verifyCommand } }),
+    ...(match !== undefined && { match }),
+    ...(expect && { expect }),
+  };
 }
 
 function loadProgram(name: string, file: ProjectFile, problem: (path: YamlPath, message: string) => void) {
@@ -65,12 +71,12 @@ function loadStopTimeoutMs(
   return totalMs;
 }
 
-function checkPlaceholders({ command, check, env }: FileService, problem: Report): void {
+function checkPlaceholders({ command, check, verify, env }: FileService, problem: Report): void {
   const inspect = (path: YamlPath, words: unknown): void => {
     const message = findMisspelledPlaceholder([words].flat().join(' '));
     if (message !== null) problem(path, message);
   };
-  for (const [key, words] of Object.entries({ command, check })) inspect([key], words);
+  for (const [key, words] of Object.entries({ command, check, verify })) inspect([key], words);
   for (const { key, value } of listWrittenVariables(env)) inspect(['env', key], value);
 }
 
@@ -96,7 +102,7 @@ export function loadServices(
       isTraffic: service.traffic ?? false,
       restarts: service.restarts ?? true,
       stopTimeoutMs: loadStopTimeoutMs(service, (message) => problem(['services', name, 'stopTimeout'], message)),
-      ...(check && { check }),
+      ...check,
     };
   });
 }

@@ -3,6 +3,7 @@
 
 import { controllersMax } from '../core/nodes.ts';
 import * as v from 'valibot';
+import { deliveryGuarantees } from '../contract/probe-views.ts';
 import { brokerEngineSchema } from '../contract/broker-engine-schema.ts';
 import { selectableEncodings } from '../serde/import/decode-file.ts';
 import { importFormatKinds } from '../serde/import/import-format.ts';
@@ -192,9 +193,17 @@ const service = v.strictObject({
   stopTimeout: setting(duration, 'The time between SIGTERM and SIGKILL, such as 1m30s. Default: 30s.'),
   check: setting(
     scalarOrObjectSchema(text, v.pipe(v.array(word), v.minLength(1))),
-    'A command that prints one id for each result outside Kafka, or none to leave the results unchecked in a drill.',
+    'A command that prints the id of each result outside Kafka, or of each record that a writer has accepted. With none, a drill accepts that it cannot see the results.',
   ),
-  match: setting(text, 'Where an input has the id that check prints, such as value.orderId. Default: key.'),
+  match: setting(text, 'Where an input has its id, such as value.orderId. By default, a drill learns that.'),
+  verify: setting(
+    scalarOrObjectSchema(text, v.pipe(v.array(word), v.minLength(1))),
+    'A command that exits with 0 if the results are right. {inputs} is a JSON Lines file of the inputs so far.',
+  ),
+  expect: setting(
+    v.picklist(deliveryGuarantees),
+    'The guarantee to which a drill holds it. Default: at-least-once, and exactly-once for the ids of a check.',
+  ),
 });
 
 export const projectSchema = v.pipe(

@@ -1,5 +1,6 @@
 // Types for a project, which is the validated content of highwater.yaml and its schema files.
 
+import type { DeliveryGuarantee } from '../contract/probe-views.ts';
 import type { AclView } from '../contract/endpoints/access.ts';
 import type { SchemaKind } from '../contract/endpoints/schemas.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
@@ -35,11 +36,7 @@ export type ProjectTopic = FirstTopic & {
   readonly seed: FileSeedData | GeneratedSeedData | null;
 };
 
-export type ServiceCheck = {
-  readonly command: string | readonly string[];
-  /** The expression that gives the id of an input. */
-  readonly match: string;
-};
+export type ServiceCheck = { readonly command: string | readonly string[] };
 
 type ServiceSettings = {
   readonly name: string;
@@ -54,6 +51,11 @@ type ServiceSettings = {
   readonly stopTimeoutMs: number;
   /** The command that prints the id of each result, or 'none' if the results are left unchecked. */
   readonly check?: ServiceCheck | 'none';
+  /** The command that exits with 0 if the results are right. */
+  readonly verify?: ServiceCheck;
+  /** The expression that gives the id of an input. */
+  readonly match?: string;
+  readonly expect?: DeliveryGuarantee;
 };
 
 export type CommandService = ServiceSettings & {

@@ -9,14 +9,13 @@ import { listPauseFixes } from '../producers/common/pause-fixes.ts';
 import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import type { Attempt } from './failure-runner.ts';
 import { describePauseAdvice } from './pause-advice-text.ts';
-import type { Coverage } from './plan-failures.ts';
 import { ServiceExposure } from './service-exposure.ts';
 import { countUnattributedLoss, selectFigures } from './service-figures.ts';
 import { FailureTrial, type Measurements } from './failure-trial.ts';
 import type { WatchedService } from './watched-service.ts';
 
 /** A failure lasts at most this long beyond the failover. */
-const holdMsMax = 10_000;
+export const holdMsMax = 10_000;
 /** It ends sooner if every service has worked for this long. */
 const workingMsMin = 3000;
 /** The first view after the failover can still bring progress that was made before it. */
@@ -57,7 +56,7 @@ export class BrokerTrial extends FailureTrial {
     this.planned = planned;
     this.#isJudged = who.isJudged;
     this.#crashesBefore = this.#countCrashes();
-    this.#exposures = who.services.map((each) => new ServiceExposure(each, brokerIds, view, this.nowMs));
+    this.#exposures = who.services.map((each) => new ServiceExposure(each, brokerIds, view, this.nowMs - holdMsMax));
     const outage = {
       brokerIds,
       failures: [brokerFailures[kind]],
@@ -90,8 +89,8 @@ export class BrokerTrial extends FailureTrial {
       );
   }
 
-  protected get judged(): readonly ServiceExposure[] {
-    return this.#exposures.filter(({ service }) => this.#isJudged(service));
+  get judged(): readonly WatchedService[] {
+    return this.#exposures.map(({ service }) => service).filter(this.#isJudged);
   }
 
   protected get runIds(): readonly string[] {
@@ -105,12 +104,10 @@ export class BrokerTrial extends FailureTrial {
     super.observe(view);
     if (this.#failoverMs === Infinity || this.repairMs < Infinity) return;
     const isMemberAt = (memberId: string, brokerId: number): boolean => connections.isMemberAt(memberId, brokerId);
-    const areWorking = this.judged.every((each) => each.worksAgain(this.#failoverMs + viewLagMs, view, isMemberAt));
+    const areWorking = this.#exposures
+      .filter(({ service }) => this.#isJudged(service))
+      .every((each) => each.worksAgain(this.#failoverMs + viewLagMs, view, isMemberAt));
     this.#workingSinceMs = areWorking ? Math.min(this.#workingSinceMs, this.nowMs) : Infinity;
-  }
-
-  covers(service: WatchedService): boolean {
-    return this.#exposures.some((each) => each.service === service);
   }
 
   override end(state: Exclude<DrilledFailure['state'], 'running'>): void {
@@ -122,22 +119,9 @@ export class BrokerTrial extends FailureTrial {
     return new Map(this.environment.listDeclared().map(({ name, crashes }) => [name, crashes]));
   }
 
-  /** Call this once the trial has finished. */
-  addTo(coverage: Coverage): void {
-    const { planned, repairMs } = this;
-    coverage.addFailure(planned);
-    for (const each of this.#exposures)
-      coverage.addTrial({
-        kind: planned.kind,
-        service: each.service,
-        repairMs,
-        exposures: each.listExposures(repairMs),
-      });
-  }
-
   protected measure(): Measurements {
     const effects = this.#measureEffects();
-    const judgedIds = this.judged.map(({ service }) => service.id);
+    const judgedIds = this.judged.map(({ id }) => id);
     const unattributedLost = countUnattributedLoss(this.#results, effects, judgedIds);
     return { effects, ...(unattributedLost > 0 && { unattributedLost }) };
   }
@@ -154,8 +138,8 @@ export class BrokerTrial extends FailureTrial {
         { ...figures, exitCount: Math.max(figures.exitCount, crashes) },
         {
           ...(isPauseLong && { isPauseLong }),
-          ...(mayHaveExpired && { mayHaveExpired }),
-          wasMet: this.isFinished && exposure.listExposures(this.repairMs).some((each) => each.hasContinued()),
+          // The inputs of a reader, or a hold of its writes, show whether it gave up on sends.
+          ...(mayHaveExpired && service.readTopics.size === 0 && { mayHaveExpired }),
           waitAdvice: describePauseAdvice(fixes.filter((each) => each.service === service.name)),
         },
       );
@@ -180,7 +164,6 @@ export class BrokerTrial extends FailureTrial {
   #noteRepair(): void {
     const { brokers, faults } = this.environment.view();
     this.repairMs = this.nowMs;
-    for (const exposure of this.#exposures) exposure.noteRepair();
     this.wasRepairedByHand =
       faults.length === 0 &&
       brokers.some(({ id, process }) => this.planned.brokerIds.includes(id) && process === 'running');

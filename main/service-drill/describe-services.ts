@@ -9,6 +9,7 @@ import { isInternalTopic, offsetsTopic, transactionsTopic } from '../core/partit
 import { listSoftware } from '../probe/common/program-library.ts';
 import { dialects } from '../producers/common/dialects.ts';
 import { clientLibraries } from '../producers/common/library-table.ts';
+import type { ServiceHandle } from './service-drill-environment.ts';
 import type { WatchedService } from './watched-service.ts';
 
 /** Returns the services that the drill judges. Without names, it leaves out the one-off commands that only read. */
@@ -59,6 +60,21 @@ const hasSharedWriter = ({ writtenTopics, name }: WatchedService): boolean =>
 const isSpringProducer = ({ clientId, software }: ServiceClient): boolean =>
   clientLibraries.spring.identity?.test(`${software?.name} ${clientId}`) === true;
 
+/** Returns what the project file expects of a service. A kill drops a commit only if a repeated input can fail it. */
+export function describeExpectation(
+  service: WatchedService,
+  handle: ServiceHandle | undefined,
+): Partial<DrilledService> {
+  const { check, verify, expect } = handle?.definition ?? {};
+  const hasCheck = typeof check === 'object';
+  const mindsRepeats = expect === 'exactly-once' || verify !== undefined || (hasCheck && expect !== 'at-least-once');
+  return {
+    ...(hasCheck && { hasCheck }),
+    ...(expect && { expect }),
+    ...(mindsRepeats && service.readTopics.size > 0 && { dropsCommit: true }),
+  };
+}
+
 export function describeService(service: WatchedService, facts: Partial<DrilledService>): DrilledService {
   const list = (topics: ReadonlySet<string>): string[] => [...topics].filter((each) => !isInternalTopic(each)).sort();
   const software = listSoftware(service.process?.clients ?? []);
@@ -71,8 +87,8 @@ export function describeService(service: WatchedService, facts: Partial<DrilledS
     ...(service.process?.clients.some(isSpringProducer) && { usesSpring: true }),
     presence: 'present',
     ...(service.process === null && { knownOnlyBy: hasSharedWriter(service) ? 'defaultId' : 'ownId' }),
+    ...(service.readTopics.size > 0 && service.groups.size === 0 && { lacksGroup: true }),
     hadTraffic: service.hadTraffic,
-    isUnobservable: service.isUnobservable,
     ...facts,
   };
 }
@@ -102,10 +118,12 @@ export function withAbsent(
       ...(declared.some((each) => each.name === name && hasGivenUp(each)) && { hasGivenUp: true }),
     };
   });
-  return [...services, ...absent];
+  const isInCrashLoop = ({ name }: DrilledService): boolean =>
+    declared.some((each) => each.name === name && each.state === 'crash-loop');
+  return [...services, ...absent].map((each) => (isInCrashLoop(each) ? { ...each, isInCrashLoop: true } : each));
 }
 
 function describeAbsent(name: string, id: number): DrilledService {
   const lists = { readTopics: [], writtenTopics: [], processIds: [], metKinds: [], producers: [] };
-  return { id, name, ...lists, presence: 'absent', hadTraffic: false, isUnobservable: false, inputs: null };
+  return { id, name, ...lists, presence: 'absent', hadTraffic: false, inputs: null };
 }

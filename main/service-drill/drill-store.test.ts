@@ -24,9 +24,10 @@ test('a drill is compared with the latest whole one, and a repetition with the d
 });
 
 test('a drill from 0.13 keeps its verdicts and its amber pauses', () => {
-  const { services, failures } = buildDrill([
+  const { services: rows, failures } = buildDrill([
     { name: 'notifier', readTopics: ['payments'], effects: { cut: { waitedMs: exactly(9000) } } },
   ]);
+  const services = rows.map((each) => ({ ...each, isUnobservable: false }));
   const criteria = { names: [], maxWaitMs: null, isStrict: false } as unknown as ServiceDrill['criteria'];
   const compared = openStore({ services, failures, criteria }).get('services.0');
   expect(summarizeDrill(compared.drill)).toMatchObject({

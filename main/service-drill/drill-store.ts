@@ -4,13 +4,16 @@ import * as v from 'valibot';
 import { ClusterError } from '../cluster/cluster-error.ts';
 import type { ComparedDrill, ServiceDrill } from '../contract/service-drill.ts';
 import { DiskError, type Disk } from '../runtime/runtime.ts';
+import { compress } from '../wire/records/compression/compression.ts';
 import { interruptDrill } from './common/service-verdict.ts';
+import type { History } from './promises/history.ts';
 import { upgradeServiceDrill, type StoredServiceDrill } from './upgrade-service-drill.ts';
 
 export const keptDrillsMax = 10;
 
 const format = 'highwater-service-drill/1';
 const suffix = '.hwservices.json';
+const historySuffix = '.hwhistory.json.gz';
 const fileSchema = v.looseObject({
   format: v.literal(format),
   drillId: v.string(),
@@ -42,8 +45,18 @@ export class ServiceDrillStore {
   save(drill: ServiceDrill): void {
     this.#latest = drill;
     const stored = drill.phase === 'over' ? drill : interruptDrill(drill, 'Highwater ended during the drill.');
+    this.#writeIfPossible(this.#pathOf(drill.drillId), encodeDrill(stored));
+  }
+
+  /** The verdicts are in the drill's own file, so they stay as they are when a rule changes. */
+  saveHistory(drillId: string, history: History): void {
+    const text = JSON.stringify({ format: 'highwater-drill-history/1', ...history });
+    this.#writeIfPossible(this.#pathOf(drillId, historySuffix), compress('gzip', Buffer.from(text)));
+  }
+
+  #writeIfPossible(path: string, content: Buffer): void {
     try {
-      this.#write(stored);
+      this.#write(path, content);
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
     }
@@ -51,15 +64,15 @@ export class ServiceDrillStore {
 
   /** Replaces a drill that is over. Throws DiskError if it cannot be saved. */
   replace(drill: ServiceDrill): void {
-    this.#write(drill);
+    this.#write(this.#pathOf(drill.drillId), encodeDrill(drill));
     if (this.#latest?.drillId === drill.drillId) this.#latest = drill;
   }
 
-  #write(drill: ServiceDrill): void {
+  #write(path: string, content: Buffer): void {
     // The cluster's directory may have been deleted or moved, and must not be created again.
     if (!this.#disk.isDirectory(this.#directory.slice(0, this.#directory.lastIndexOf('/')))) return;
     this.#disk.makeDirectory(this.#directory);
-    this.#disk.writeFileAtomic(this.#pathOf(drill.drillId), Buffer.from(JSON.stringify({ format, ...drill })));
+    this.#disk.writeFileAtomic(path, content);
   }
 
   /** Newest first. If a drill's file is damaged, the runs of its failures are listed on their own. */
@@ -94,11 +107,12 @@ export class ServiceDrillStore {
 
   delete(drillId: string): void {
     if (this.#latest?.drillId === drillId) this.#latest = null;
-    if (this.#disk.exists(this.#pathOf(drillId))) this.#disk.remove(this.#pathOf(drillId));
+    for (const path of [this.#pathOf(drillId, historySuffix), this.#pathOf(drillId)])
+      if (this.#disk.exists(path)) this.#disk.remove(path);
   }
 
-  #pathOf(drillId: string): string {
-    return `${this.#directory}/${drillId}${suffix}`;
+  #pathOf(drillId: string, ending = suffix): string {
+    return `${this.#directory}/${drillId}${ending}`;
   }
 
   #read(name: string): ServiceDrill | null {
@@ -112,6 +126,8 @@ export class ServiceDrillStore {
     }
   }
 }
+
+const encodeDrill = (drill: ServiceDrill): Buffer => Buffer.from(JSON.stringify({ format, ...drill }));
 
 const isWhole = ({ problem, repetition, failures }: ServiceDrill): boolean =>
   problem === null && repetition === undefined && failures.length > 0;

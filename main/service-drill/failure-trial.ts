@@ -1,20 +1,12 @@
-// One failure of a drill. It follows the services through the failure, and finds those that did not come back.
-// A subclass causes and repairs the failure, and measures what it cost.
+// One failure of a drill. A subclass causes and repairs it, and measures what it cost.
 
 import type { DrilledFailure, PlannedFailure, ServiceEffect } from '../contract/service-drill.ts';
 import type { ClusterView } from '../contract/views.ts';
-import { aftermathMs } from '../core/clients/pauses.ts';
 import { unknown } from '../core/interval.ts';
 import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import type { Attempt } from './failure-runner.ts';
 import { GapDetector } from './gap-detector.ts';
-import type { LogRange } from './inputs/read-logs.ts';
-import { ReadableRecords } from './readable-records.ts';
-import type { FoundAbsence, ServiceExposure } from './service-exposure.ts';
 import type { WatchedService } from './watched-service.ts';
-
-/** The rates that show a producer's progress lag behind it by up to this time. */
-const rateLagMs = 2000;
 
 export type Measurements = Pick<DrilledFailure, 'effects' | 'unattributedLost'>;
 
@@ -28,7 +20,7 @@ export abstract class FailureTrial {
   abstract readonly isFinal: boolean;
   abstract readonly hasOtherFailure: boolean;
   /** The services whose return decides when the trial ends. */
-  protected abstract readonly judged: readonly ServiceExposure[];
+  abstract readonly judged: readonly WatchedService[];
   protected abstract readonly runIds: readonly string[];
   protected readonly environment: ServiceDrillEnvironment;
   /** Repairs the failure at once. */
@@ -36,26 +28,21 @@ export abstract class FailureTrial {
   protected state: DrilledFailure['state'] = 'running';
   readonly #cancellation = new AbortController();
   readonly #gaps: GapDetector;
-  readonly #readable: ReadableRecords;
-  readonly #absences = new Map<WatchedService, FoundAbsence>();
   #described: DrilledFailure | null = null;
   #durationMs: number | undefined;
   repairMs = Infinity;
   wasRepairedByHand = false;
-  /** The time from which progress shows that a service has come back. */
+  /** The time at which the cluster was healthy again. */
   recoveredMs = Infinity;
-  /** The time since which every service has been back. */
-  backSinceMs = Infinity;
 
   constructor(environment: ServiceDrillEnvironment, signal: AbortSignal) {
     this.environment = environment;
     this.signal = AbortSignal.any([signal, this.#cancellation.signal]);
     this.#gaps = new GapDetector(this.nowMs);
-    this.#readable = new ReadableRecords(environment.countReadable);
   }
 
   get hasGap(): boolean {
-    return this.#gaps.hasGap || this.#readable.areUnreadable;
+    return this.#gaps.hasGap;
   }
 
   get isFinished(): boolean {
@@ -64,10 +51,6 @@ export abstract class FailureTrial {
 
   get isRunning(): boolean {
     return this.state === 'running';
-  }
-
-  get hasAbsence(): boolean {
-    return this.#absences.size > 0;
   }
 
   protected get nowMs(): number {
@@ -81,33 +64,9 @@ export abstract class FailureTrial {
     if (this.hasGap) this.#cancellation.abort();
   }
 
-  /** Call this once the cluster is healthy again. */
-  noteRecovery(): void {
-    this.recoveredMs = this.nowMs + rateLagMs;
-  }
-
-  /** Returns the services that have not come back since the recovery. */
-  listMissing(): readonly (FoundAbsence & { readonly service: WatchedService; readonly isCertain: boolean })[] {
-    const { nowMs } = this;
-    // Most groups commit within seconds, which saves the lookups.
-    const countWaiting = (range: LogRange): number | null =>
-      nowMs < this.recoveredMs + aftermathMs ? null : this.#readable.count(range, nowMs);
-    const missing = this.judged.flatMap((exposure) => {
-      const absence = exposure.findAbsence(this.recoveredMs, nowMs, countWaiting);
-      return absence === null ? [] : { ...absence, service: exposure.service };
-    });
-    const areBack = missing.length === 0 && nowMs > this.recoveredMs;
-    this.backSinceMs = areBack ? Math.min(this.backSinceMs, nowMs) : Infinity;
-    return missing;
-  }
-
-  /** Whether the trial has figures of a service. */
-  abstract covers(service: WatchedService): boolean;
-
-  /** Records that a service did not come back from this failure. */
-  blame(service: WatchedService, absence: FoundAbsence): void {
-    this.#absences.set(service, absence);
-    this.forgetDescription();
+  /** Whether the failure itself has shown that a service will not come back, so that the drill need not wait for it. */
+  hasLost(_service: WatchedService): boolean {
+    return false;
   }
 
   end(state: Exclude<DrilledFailure['state'], 'running'>): void {
@@ -140,13 +99,6 @@ export abstract class FailureTrial {
     observations: Partial<ServiceEffect>,
   ): ServiceEffect {
     const effect = { serviceId: service.id, ...figures, wasMet: false, absence: null, waitAdvice: null };
-    if (this.state === 'unobserved') return { ...effect, waitedMs: unknown };
-    const { kind: absence, abandonedPartitions } = this.#absences.get(service) ?? {};
-    return {
-      ...effect,
-      ...(absence && { absence }),
-      ...(abandonedPartitions && { abandonedPartitions }),
-      ...observations,
-    };
+    return this.state === 'unobserved' ? { ...effect, waitedMs: unknown } : { ...effect, ...observations };
   }
 }

@@ -17,11 +17,18 @@ import {
 import { canGrow, healingAdvice, isClusterHealthy, listWeaknesses } from './cluster-fitness.ts';
 import { measureUsualFailureMs } from './common/failure-words.ts';
 import { planRepetition } from './common/repetition.ts';
-import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
+import {
+  describeExpectation,
+  describeService,
+  listProducersOf,
+  listUsedTopics,
+  selectServices,
+  withAbsent,
+} from './describe-services.ts';
 import type { ServiceDrillArchive } from './service-drill-archive.ts';
 import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import { ServiceDrillRun } from './service-drill-run.ts';
-import { Coverage, listFailureKinds } from './plan-failures.ts';
+import { listFailureKinds, planBrokerFailures } from './plan-failures.ts';
 import { planRestarts } from './restarts/plan-restarts.ts';
 import { ServiceWatcher } from './service-watcher.ts';
 
@@ -63,7 +70,7 @@ export class ServiceDrillEndpoints {
     const { clock, archive, services } = this.#options;
     const view = this.#options.view();
     const earlier = archive.store.list();
-    const { names = [], maxWaitMs = null, isStrict = false } = input;
+    const { names = [], maxWaitMs = null, isStrict = false, copiesFor } = input;
     const traffic = declared.flatMap(({ name, isTraffic }) => (isTraffic ? name : []));
     const findCheck = (name: string) => services.find(name)?.definition.check;
     const declaredUnchecked = declared.flatMap(({ name }) => (findCheck(name) === 'none' ? name : []));
@@ -90,6 +97,7 @@ export class ServiceDrillEndpoints {
         isStrict,
         unchecked,
         ...(traffic.length > 0 && { traffic }),
+        ...(copiesFor && { copiesFor }),
         ...(restarted.length > 0 && { restarted }),
       },
       profile,
@@ -109,11 +117,12 @@ export class ServiceDrillEndpoints {
     const repetition = planRepetition(repeated);
     if (repetition === null) throw new ClusterError('UNKNOWN_RUN', 'that drill has no failure to repeat');
     const kinds = repeated.kinds.filter((kind) => repetition.failures.some((each) => each.kind === kind));
-    const { isUncheckedImplied: _, restarted: _restarted, ...kept } = repeated.criteria;
+    const { isUncheckedImplied: _, restarted: _restarted, copiesFor: _copiesFor, ...kept } = repeated.criteria;
     const targets = repetition.failures.flatMap((each) => (isRestart(each) ? each.serviceNames : []));
     const criteria = {
       ...kept,
       unchecked: [...inherit(repeated), ...declaredUnchecked],
+      ...(copiesFor && { copiesFor }),
       ...(targets.length > 0 && { restarted: listRunning(targets) }),
     };
     return { ...drill, criteria, repetition, kinds };
@@ -129,7 +138,12 @@ export class ServiceDrillEndpoints {
     watcher.observe(view, nowMs);
     watcher.assumeReads(view, nowMs);
     const watched = selectServices(watcher.services, criteria);
-    const services = watched.map((each) => describeService(each, { producers: listProducersOf(each, observed) }));
+    const services = watched.map((each) =>
+      describeService(each, {
+        producers: listProducersOf(each, observed),
+        ...describeExpectation(each, this.#options.services.find(each.name)),
+      }),
+    );
     const ofHealth = isClusterHealthy(view) ? [] : [`The cluster is not healthy. First ${healingAdvice}.`];
     const repeated = repetition?.failures.map((each) => toPlannedFailure(each));
     const hasLostBroker = repeated
@@ -138,12 +152,16 @@ export class ServiceDrillEndpoints {
     const ofBrokers = hasLostBroker ? ['A broker of that drill has been removed. Run a whole drill instead.'] : [];
     const active = services.filter(({ hadTraffic }) => hadTraffic);
     const upcoming = repeated ?? [
-      ...new Coverage().plan(watched, view, nowMs),
+      ...planBrokerFailures(watched, { view, nowMs, failures: [] }),
       ...planRestarts(drill, active, services),
     ];
     // The services that no name selects are not judged, and their topics need not survive.
     const weaknesses = listWeaknesses(view, listUsedTopics(drill.grownFrom === undefined ? watched : []));
+    const readers = watcher.services.flatMap(({ name, readTopics, endedMs }) =>
+      readTopics.size > 0 && endedMs === null ? name : [],
+    );
     return {
+      readers,
       ...(weaknesses.length > 0 && ofHealth.length === 0 && canGrow(view) && { canGrow: true }),
       drill: { ...drill, services: withAbsent(services, criteria.names, declared, clock.wallMs()), upcoming },
       obstacles: this.#options.jobs.isRunning('serviceDrill')
@@ -181,7 +199,7 @@ export class ServiceDrillEndpoints {
       const run = new ServiceDrillRun(this.#options, drill, publish);
       this.#run = run;
       onAbort(signal, () => run.interrupt('The drill was stopped.'));
-      return withoutQuickRejoin(() => run.run());
+      return withoutQuickRejoin(() => run.run((history) => store.saveHistory(drill.drillId, history)));
     });
     return { drill, previous };
   }

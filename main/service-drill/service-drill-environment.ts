@@ -2,14 +2,17 @@
 
 import type { ClusterClient } from '../cluster/client/cluster-client.ts';
 import type { DeclaredServices } from '../cluster/services/declared-services.ts';
+import type { GroupFetches } from '../cluster/services/group-fetches.ts';
 import type { DeclaredService } from '../contract/declared-services.ts';
 import type { FailureRun } from '../contract/failure-runs.ts';
 import type { ObservedProducer } from '../contract/observed-producers.ts';
+import type { DeliveryGuarantee } from '../contract/probe-views.ts';
 import type { FaultWorld } from '../drills/program-under-test/faults/broker-fault-set.ts';
 import type { CommandOutcome } from '../drills/program-under-test/helper-command-runner.ts';
+import type { RecordIds } from '../drills/program-under-test/record-ids.ts';
+import type { ProgramExit } from '../runtime/programs.ts';
+import type { Runtime } from '../runtime/runtime.ts';
 import type { FailureControl, FailureRunner } from './failure-runner.ts';
-import type { InputComparer } from './inputs/input-comparer.ts';
-import type { CountReadable } from './readable-records.ts';
 
 export type ClientConnections = {
   /** Whether a client id has an open connection. */
@@ -22,7 +25,13 @@ export type InstanceEnding = 'stopped' | 'killed';
 
 /** A service that Highwater runs. */
 export type ServiceHandle = {
-  readonly definition: { readonly check?: { readonly match: string } | 'none'; readonly stopTimeoutMs: number };
+  readonly definition: {
+    readonly check?: object | 'none';
+    readonly verify?: object;
+    readonly match?: string;
+    readonly expect?: DeliveryGuarantee;
+    readonly stopTimeoutMs: number;
+  };
   readonly view: Pick<DeclaredService, 'crashes' | 'restartWallMs'>;
   /** False on Windows, which has no SIGTERM. */
   readonly canDeploy: boolean;
@@ -30,8 +39,14 @@ export type ServiceHandle = {
   /** Counts the requests to stop it, which include those of a restart, but not those of a drill. */
   readonly stopCount: number;
   /** Does nothing if the instance is not running. */
-  replace(instance: number, how: 'stop' | 'kill', whileDown: (ending: InstanceEnding) => Promise<void>): Promise<void>;
+  replace(
+    instance: number,
+    how: 'stop' | 'kill',
+    whileDown: (ending: InstanceEnding, exit: ProgramExit) => Promise<void>,
+  ): Promise<void>;
   check(timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome>;
+  /** `inputs` is the content of the file that the command gets as `{inputs}`. */
+  verify(inputs: string, timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome>;
 };
 
 export type ServiceControl = {
@@ -49,11 +64,13 @@ export type ServiceDrillEnvironment = Pick<FailureControl, 'clock' | 'view'> & {
   readonly isViewBehind: () => boolean;
   /** Lists the services of the project file. */
   readonly listDeclared: () => readonly DeclaredService[];
-  readonly countReadable: CountReadable;
+  readonly fetches: Pick<GroupFetches, 'listen'>;
   readonly listProducers: () => Promise<readonly ObservedProducer[]>;
   readonly readRun: (runId: string) => FailureRun;
   /** Gives every topic three replicas and a minimum ISR of 2. */
   readonly raiseTopics: () => Promise<unknown>;
   readonly restoreLeaders: () => Promise<void>;
-  readonly createComparer: () => Pick<InputComparer, 'mark' | 'compare' | 'findRepeatedResults' | 'recordCount'>;
+  readonly registry: ConstructorParameters<typeof RecordIds>[1];
+  /** Returns a client for the copies of inputs, which the caller closes. */
+  readonly connect: () => { readonly runtime: Runtime; readonly client: ClusterClient };
 };

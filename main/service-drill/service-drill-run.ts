@@ -1,34 +1,25 @@
-// Runs one drill of the user's services: it waits for them, causes one failure after another, and notes what each cost.
+// Runs one drill of the user's services: a calm period, one failure after another, and the experiments that decide a doubt.
 
-import {
-  isRestart,
-  toPlannedFailure,
-  type DrilledProducer,
-  type Ending,
-  type PlannedFailure,
-  type ServiceDrill,
-} from '../contract/service-drill.ts';
+import { isRestart, toPlannedFailure, type PlannedFailure, type ServiceDrill } from '../contract/service-drill.ts';
 import type { ClusterView } from '../contract/views.ts';
 import { aftermathMs, resumeMsMax } from '../core/clients/pauses.ts';
 import { errorMessage } from '../core/error-message.ts';
-import { pause } from '../runtime/pause.ts';
 import { BrokerTrial } from './broker-trial.ts';
 import { isClusterHealthy, isCountingFailure, listWeaknesses, listWeakTopics } from './cluster-fitness.ts';
-import { describeService, listProducersOf, listUsedTopics, selectServices, withAbsent } from './describe-services.ts';
-import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
-import { isProvenByExits } from './inputs/judge-inputs.ts';
-import { activeMs, Coverage, planConfirmation } from './plan-failures.ts';
-import { planRepeatedRestart, planRestarts } from './restarts/plan-restarts.ts';
-import { RestartTrial } from './restarts/restart-trial.ts';
-import { ServiceComparisons } from './service-comparisons.ts';
-import { ServiceWatcher } from './service-watcher.ts';
+import { describeService, listUsedTopics } from './describe-services.ts';
+import { DrillObserver } from './drill-observer.ts';
+import { passMark, waitForCalmWork, waitForServices } from './drill-waits.ts';
 import type { FailureTrial } from './failure-trial.ts';
+import { GapDetector } from './gap-detector.ts';
+import { activeMs, planBrokerFailures, type Situation } from './plan-failures.ts';
+import { viewLagMs } from './promises/comes-back.ts';
+import type { History } from './promises/history.ts';
+import { listUnpassed } from './promises/progress.ts';
+import { planRestarts } from './restarts/plan-restarts.ts';
+import { RestartTrial } from './restarts/restart-trial.ts';
+import type { ServiceDrillEnvironment } from './service-drill-environment.ts';
 import type { WatchedService } from './watched-service.ts';
 
-const pollMs = 400;
-const startWait = { quietMs: 10_000, declaredMs: 60_000, maxMs: 5 * 60_000 };
-/** A writer counts as paused between these two lengths of its silence. After that, it may simply have finished. */
-const writerPauseMs = { min: 3000, max: 60_000 };
 /** The services work undisturbed for this long between two failures, which shows what they normally do with an input. */
 const calmMs = 5000;
 /** This outlasts the time for which a result follows a service. */
@@ -39,249 +30,166 @@ const busyProblem =
 
 export class ServiceDrillRun {
   readonly #environment: ServiceDrillEnvironment;
-  readonly #onChange: (drill: ServiceDrill) => void;
-  readonly #watcher: ServiceWatcher;
-  readonly #coverage = new Coverage();
-  readonly #comparisons: ServiceComparisons;
-  readonly #controller = new AbortController();
-  readonly #startMs: number;
-  readonly #producers = new Map<WatchedService, readonly DrilledProducer[]>();
-  readonly #trials: FailureTrial[] = [];
-  readonly #stopCounts = new Map<string, number>();
-  #drill: ServiceDrill;
-  /** The time of the latest view. The last comparison of inputs can take two minutes, in which no traffic is observed. */
-  #observedMs = 0;
-  #confirmationCount = 0;
-  #awaited: readonly WatchedService[] = [];
+  readonly #observer: DrillObserver;
+  /** The repetitions that the latest judgements have requested. */
+  #repeats: PlannedFailure[] = [];
 
   constructor(environment: ServiceDrillEnvironment, drill: ServiceDrill, onChange: (drill: ServiceDrill) => void) {
     this.#environment = environment;
-    this.#drill = drill;
-    this.#onChange = onChange;
-    this.#watcher = new ServiceWatcher(environment.connections);
-    this.#comparisons = new ServiceComparisons(environment, this.#watcher, this.#controller.signal);
-    this.#startMs = environment.clock.monotonicMs();
+    this.#observer = new DrillObserver(environment, drill, onChange);
   }
 
   /** Ends the drill early, after the repair of its failure. The first reason counts. */
   interrupt(problem: string): void {
-    if (this.#controller.signal.aborted) return;
-    this.#drill = { ...this.#drill, problem };
-    this.#controller.abort();
+    this.#observer.interrupt(problem);
   }
 
-  /** Never rejects. */
-  async run(): Promise<void> {
+  /** Never rejects. `keep` receives the history before the drill is over. */
+  async run(keep: (history: History) => void = () => undefined): Promise<void> {
+    const observer = this.#observer;
+    const { results, trials } = observer;
+    let stopListening = (): void => undefined;
     try {
-      await this.#waitForServices();
+      await results.begin();
+      stopListening = observer.recorder.listen();
+      await waitForServices(observer);
       for (let next = await this.#chooseNext(); next !== null; next = await this.#chooseNext()) await this.#fail(next);
-      if (!this.#isInterrupted && this.#trials.length > 0) await this.#conclude();
+      if (!observer.isInterrupted && trials.length > 0) await this.#ask();
     } catch (error) {
       this.interrupt(`The drill failed: ${errorMessage(error)}.`);
     }
-    for (const trial of this.#trials) if (trial.isRunning) trial.end('interrupted');
-    await this.#comparisons.close();
-    this.#update({ phase: 'over', upcoming: [] });
-  }
-
-  get #isInterrupted(): boolean {
-    return this.#controller.signal.aborted;
-  }
-
-  get #nowMs(): number {
-    return this.#environment.clock.monotonicMs();
-  }
-
-  get #services(): readonly WatchedService[] {
-    return selectServices(this.#watcher.services, this.#drill.criteria);
-  }
-
-  /** Observes the cluster until `isDone` returns true, and returns false after `maxMs`. */
-  async #watch(maxMs: number, isDone: (view: ClusterView) => boolean): Promise<boolean> {
-    const { clock, view: readView } = this.#environment;
-    for (const deadlineMs = this.#nowMs + maxMs; ; await pause(clock, pollMs)) {
-      const view = readView();
-      this.#observedMs = this.#nowMs;
-      this.#watcher.observe(view, this.#observedMs);
-      for (const trial of this.#trials) trial.observe(view);
-      this.#comparisons.runChecks(this.#services);
-      this.#watchStops();
-      if (isDone(view)) return true;
-      if (this.#nowMs >= deadlineMs) return false;
-      this.#update({});
-    }
-  }
-
-  /** An exit that the user has requested is no evidence against a service. */
-  #watchStops(): void {
-    for (const { name } of this.#services) {
-      const count = this.#environment.services.find(name)?.stopCount ?? 0;
-      if (this.#trials.length > 0 && count > (this.#stopCounts.get(name) ?? count))
-        this.interrupt(`${name} was stopped or restarted during the drill.`);
-      this.#stopCounts.set(name, count);
-    }
-  }
-
-  #watchUnlessInterrupted(maxMs: number, isDone: (view: ClusterView) => boolean): Promise<boolean> {
-    return this.#watch(maxMs, (view) => this.#isInterrupted || isDone(view));
+    stopListening();
+    for (const trial of trials) if (trial.isRunning) trial.end('interrupted');
+    await results.close();
+    if (trials.length > 0) keep(observer.history);
+    observer.update({ phase: 'over', upcoming: [] });
   }
 
   /** Ends the drill if the cluster does not reach a state in time. An outdated view cannot show that the cluster is at fault. */
   async #waitForCluster(isReady: (view: ClusterView) => boolean): Promise<void> {
-    const { isViewBehind } = this.#environment;
-    if (await this.#watchUnlessInterrupted(recoveryMsMax, (view) => !isViewBehind() && isReady(view))) return;
-    const hadGap = isViewBehind() || this.#trials.at(-1)?.hasGap === true;
+    const [observer, { isViewBehind }] = [this.#observer, this.#environment];
+    if (await observer.watchUnlessInterrupted(recoveryMsMax, (view) => !isViewBehind() && isReady(view))) return;
+    const hadGap = isViewBehind() || observer.trials.at(-1)?.hasGap === true;
     this.interrupt(hadGap ? busyProblem : 'The cluster did not recover.');
   }
 
-  #update(change: Partial<ServiceDrill>): void {
-    const { clock, listDeclared } = this.#environment;
-    const view = this.#environment.view();
-    const drill = { ...this.#drill, ...change, failures: this.#trials.map((trial) => trial.describe()) };
-    const absentIds = new Set(
-      drill.failures.flatMap(({ effects }) => effects.flatMap(({ serviceId, absence }) => (absence ? serviceId : []))),
-    );
-    const services = this.#services.map((service) => {
-      const ending = absentIds.has(service.id) ? null : this.#findEnding(service);
-      return describeService(service, {
-        ...(ending && { presence: 'ended', ending }),
-        metKinds: this.#coverage.listMetKinds(service, view, this.#observedMs),
-        ...(this.#awaited.includes(service) && { isAwaited: true }),
-        producers: this.#producers.get(service) ?? [],
-        ...this.#comparisons.describe(service),
-      });
-    });
-    const elapsedMs = Math.round(this.#nowMs - this.#startMs);
-    this.#drill = {
-      ...drill,
-      elapsedMs,
-      services: withAbsent(services, drill.criteria.names, listDeclared(), clock.wallMs()),
-    };
-    this.#onChange(this.#drill);
+  #waitForQuiet(): Promise<void> {
+    return this.#waitForCluster((view) => isClusterHealthy(view) && !isCountingFailure(view));
   }
 
-  /** Returns null while the service runs, and while the failure in which it ended still waits for it. */
-  #findEnding(service: WatchedService): Ending | null {
-    const { endedMs } = service;
-    if (endedMs === null || !service.hasEnded(this.#observedMs)) return null;
-    const failure = this.#trials.findLastIndex(({ attempt }) => attempt.startMs <= endedMs);
-    const trial = this.#trials[failure];
-    if (trial === undefined) return { kind: 'early' };
-    if (service.process?.isFinishedCommand && !service.isRecurring) return { kind: 'brief' };
-    return trial.isRunning ? null : { kind: endedMs < trial.recoveredMs ? 'during' : 'after', failure };
-  }
-
-  /** The wait ends when traffic has been seen for a while, and no service is missing or has just begun its work. */
-  async #waitForServices(): Promise<void> {
-    const { criteria, repetition } = this.#drill;
-    const names = [...criteria.names, ...(repetition?.failures.flatMap((each) => each.names) ?? [])];
-    await this.#comparisons.begin();
-    await this.#watchUnlessInterrupted(startWait.maxMs, () => {
-      const services = this.#services;
-      const activeSinceMs = services.map(({ firstActiveMs }) => firstActiveMs).filter(Number.isFinite);
-      const changedMs = Math.max(...activeSinceMs, ...services.map(({ firstSeenMs }) => firstSeenMs));
-      const givenUp = this.#drill.services.flatMap(({ name, hasGivenUp }) => (hasGivenUp ? name : []));
-      const awaited = names.filter((name) => !givenUp.includes(name));
-      if (names.length > 0 && awaited.length === 0) return true;
-      const isComplete = awaited.every((name) => services.some((each) => each.name === name));
-      const isStarting =
-        this.#nowMs < this.#startMs + startWait.declaredMs && this.#drill.services.some((each) => each.isStarting);
-      const pausedWriters = this.#listPausedWriters();
-      this.#drill = { ...this.#drill, pausedWriters };
-      const isSettled = activeSinceMs.length > 0 && this.#nowMs >= changedMs + startWait.quietMs;
-      return isComplete && !isStarting && isSettled && pausedWriters.length === 0;
-    });
-    const { pausedWriters: _, ...drill } = this.#drill;
-    this.#drill = drill;
-  }
-
-  /** A failure that begins while a source has paused meets no traffic, and would leave every service undecided. */
-  #listPausedWriters(): string[] {
-    return this.#watcher.services.flatMap(({ name, writes, groups, endedMs, process }) => {
-      const isSource = groups.size === 0 && (writes.isSteady || process?.isDeclared === true);
-      const silentMs = this.#nowMs - writes.lastMs;
-      return isSource && endedMs === null && silentMs > writerPauseMs.min && silentMs < writerPauseMs.max ? name : [];
-    });
-  }
-
-  /** Returns null if the drill is over. */
+  /** Returns null if no failure is left. */
   async #chooseNext(): Promise<PlannedFailure | null> {
-    const { view: readView, listProducers } = this.#environment;
-    if (this.#isInterrupted) return null;
-    const observed = await listProducers();
-    for (const service of this.#services) {
-      const producers = listProducersOf(service, observed);
-      if (producers.length > 0) this.#producers.set(service, producers);
-    }
-    await this.#waitForCluster((view) => isClusterHealthy(view) && !isCountingFailure(view));
-    const running = this.#services.filter((each) => !each.hasEnded(this.#nowMs));
+    const observer = this.#observer;
+    let planned = await this.#plan();
+    const [isFirst, lastKind] = [observer.trials.length === 0, observer.trials.at(-1)?.planned.kind];
+    if (isFirst && planned.length > 0) await this.#observeCalm();
+    else if (!isFirst && planned[0]?.kind !== lastKind) await this.#verify();
+    if (!isFirst && planned.length === 0) await this.#conclude();
+    if (isFirst || planned.length === 0) planned = await this.#plan();
+    const [next = null, ...upcoming] = planned;
+    if (next === this.#repeats[0]) this.#repeats.shift();
+    observer.drill = { ...observer.drill, upcoming };
+    return observer.isInterrupted ? null : next;
+  }
+
+  async #plan(): Promise<readonly PlannedFailure[]> {
+    const observer = this.#observer;
+    if (observer.isInterrupted) return [];
+    await this.#waitForQuiet();
+    const running = observer.services.filter((each) => !each.hasEnded(observer.nowMs));
     await this.#raiseWeakTopics();
-    const weaknesses = listWeaknesses(readView(), listUsedTopics(running));
+    const weaknesses = listWeaknesses(this.#environment.view(), listUsedTopics(running));
     if (weaknesses.length > 0) this.interrupt(weaknesses.join(' '));
-    this.#update({});
-    const planned = this.#plan(running);
-    const [next = null, ...upcoming] = planned.length > 0 ? planned : this.#planConfirmation();
-    this.#drill = { ...this.#drill, upcoming };
-    return this.#isInterrupted ? null : next;
+    const situation = await observer.takeStock();
+    return observer.isInterrupted ? [] : [...this.#planFailures(running, situation), ...this.#repeats];
   }
 
   /** The services of a project with one broker often create their own topics, with one replica. */
   async #raiseWeakTopics(): Promise<void> {
-    const { view: readView, raiseTopics } = this.#environment;
-    if (this.#drill.grownFrom === undefined || this.#isInterrupted || listWeakTopics(readView()).length === 0) return;
+    const [observer, { view: readView, raiseTopics }] = [this.#observer, this.#environment];
+    if (observer.drill.grownFrom === undefined || observer.isInterrupted || listWeakTopics(readView()).length === 0)
+      return;
     await raiseTopics();
-    await this.#watchUnlessInterrupted(calmMs, (view) => listWeakTopics(view).length === 0);
+    await observer.watchUnlessInterrupted(calmMs, (view) => listWeakTopics(view).length === 0);
     await this.#waitForCluster(isClusterHealthy);
   }
 
-  #plan(services: readonly WatchedService[]): readonly PlannedFailure[] {
-    const { repetition, kinds } = this.#drill;
+  #planFailures(services: readonly WatchedService[], situation: Situation): readonly PlannedFailure[] {
+    const { drill, watcher, trials } = this.#observer;
+    const { repetition, kinds, criteria } = drill;
     if (repetition === undefined) {
-      const active = services.filter(({ lastActiveMs }) => lastActiveMs > this.#nowMs - activeMs);
-      const describe = (service: WatchedService) => describeService(service, {});
+      const active = services.filter(({ lastActiveMs }) => lastActiveMs > situation.nowMs - activeMs);
+      const rows = drill.services.filter(({ id }) => active.some((each) => each.id === id));
       return [
-        ...this.#coverage
-          .plan(services, this.#environment.view(), this.#nowMs)
-          .filter(({ kind }) => kinds.includes(kind)),
-        ...planRestarts(this.#drill, active.map(describe), this.#watcher.services.map(describe)),
+        ...planBrokerFailures(services, situation).filter(({ kind }) => kinds.includes(kind)),
+        ...planRestarts(
+          drill,
+          rows,
+          watcher.services.map((each) => describeService(each, {})),
+        ),
       ];
     }
     if (services.every(({ hadTraffic }) => !hadTraffic)) return [];
-    const finishedCount = this.#trials.filter(({ isFinished }) => isFinished).length;
-    return repetition.failures
-      .slice(finishedCount)
-      .map((each) => toPlannedFailure(each, this.#drill.criteria.restarted ?? []));
+    const finishedCount = trials.filter(({ isFinished }) => isFinished).length;
+    return repetition.failures.slice(finishedCount).map((each) => toPlannedFailure(each, criteria.restarted ?? []));
   }
 
-  #planConfirmation(): readonly PlannedFailure[] {
-    const { criteria, services, failures } = this.#drill;
-    const checked = services.filter(({ name }) => !criteria.unchecked.includes(name));
-    const restarts = planRepeatedRestart(this.#drill, checked);
-    if (restarts.length > 0) return restarts;
-    const unproven = checked.map(({ inputs }) => inputs).filter((each) => !isProvenByExits(each?.failures ?? []));
-    const confirmations = planConfirmation(unproven, failures, this.#confirmationCount);
-    this.#confirmationCount += confirmations.length;
-    return confirmations;
+  /** Adds a mark that follows no failure. A gap in the observations would make a working service look silent. */
+  async #passCalmMark(): Promise<void> {
+    const [observer, { view, isViewBehind }] = [this.#observer, this.#environment];
+    const gaps = new GapDetector(observer.nowMs);
+    const isOver = (): boolean => (gaps.observe(view(), isViewBehind(), observer.nowMs), gaps.hasGap);
+    const hasStopped = ({ id }: WatchedService): boolean =>
+      observer.drill.failures.some(({ effects }) =>
+        effects.some((each) => each.serviceId === id && each.absence !== null),
+      );
+    const services = observer.services.filter((each) => !hasStopped(each));
+    const mark = await passMark(observer, { failure: null, services, isOver });
+    if (gaps.hasGap) this.interrupt(busyProblem);
+    if (!observer.isInterrupted) observer.recorder.marks.push(mark);
+  }
+
+  async #observeCalm(): Promise<void> {
+    await waitForCalmWork(this.#observer);
+    await this.#passCalmMark();
+    await this.#read();
+    await this.#verify();
+  }
+
+  async #read(services = this.#observer.services): Promise<void> {
+    const observer = this.#observer;
+    if (!observer.isInterrupted) await observer.watchDuring(observer.results.read(services));
+  }
+
+  async #verify(): Promise<void> {
+    const observer = this.#observer;
+    if (!observer.isInterrupted) await observer.watchDuring(observer.results.verify(observer.services));
   }
 
   /** A failure that Highwater could not observe throughout is tried once more. */
   async #fail(planned: PlannedFailure): Promise<void> {
-    if (!(await this.#try(planned)).hasGap || this.#isInterrupted) return;
-    await this.#waitForCluster((view) => isClusterHealthy(view) && !isCountingFailure(view));
-    if (!this.#isInterrupted && (await this.#try(planned)).hasGap) this.interrupt(busyProblem);
+    const observer = this.#observer;
+    if (!(await this.#try(planned)).hasGap || observer.isInterrupted) return;
+    await this.#waitForQuiet();
+    if (!observer.isInterrupted && (await this.#try(planned)).hasGap) this.interrupt(busyProblem);
+  }
+
+  #begin(planned: PlannedFailure): FailureTrial {
+    const { services, watcher, recorder, results, signal } = this.#observer;
+    recorder.beginFailure();
+    const isJudged = (service: WatchedService): boolean => this.#observer.services.includes(service);
+    const hasIds = (service: WatchedService): boolean => results.hasIds(service);
+    return isRestart(planned)
+      ? new RestartTrial(this.#environment, planned, services, { recorder, hasIds }, signal)
+      : new BrokerTrial(this.#environment, planned, { services: watcher.services, isJudged }, signal);
   }
 
   async #try(planned: PlannedFailure): Promise<FailureTrial> {
-    this.#comparisons.beginFailure(this.#trials.length);
-    const isJudged = (service: WatchedService): boolean => this.#services.includes(service);
-    const participants = { services: this.#watcher.services, isJudged };
-    const { signal } = this.#controller;
-    const trial = isRestart(planned)
-      ? new RestartTrial(this.#environment, planned, this.#services, signal)
-      : new BrokerTrial(this.#environment, planned, participants, signal);
-    this.#trials.push(trial);
-    await this.#watch(Infinity, () => {
-      this.#drill = { ...this.#drill, phase: trial.repairMs === Infinity ? 'failing' : 'recovering' };
+    const observer = this.#observer;
+    const trial = this.#begin(planned);
+    observer.trials.push(trial);
+    await observer.watch(Infinity, () => {
+      observer.drill = { ...observer.drill, phase: trial.repairMs === Infinity ? 'failing' : 'recovering' };
       if (trial.wasRepairedByHand) this.interrupt('A failure was repaired by hand during the drill.');
       return trial.attempt.endMs < Infinity;
     });
@@ -289,65 +197,95 @@ export class ServiceDrillRun {
     if (trial.attempt.problem !== null)
       this.interrupt(trial.hasGap ? busyProblem : `The drill failed: ${trial.attempt.problem}.`);
     await this.#waitForCluster(isClusterHealthy);
-    if (!this.#isInterrupted) await this.#environment.restoreLeaders();
-    await this.#waitForRecovery(trial);
+    if (!observer.isInterrupted) await observer.watchDuring(this.#environment.restoreLeaders());
+    trial.recoveredMs = observer.nowMs + viewLagMs;
+    const backMs = await this.#waitForRecovery(trial);
     if (trial.hasOtherFailure) this.interrupt('Another failure overlapped with one of the drill.');
-    trial.end(this.#isInterrupted ? 'interrupted' : trial.hasGap ? 'unobserved' : 'finished');
-    if (trial.isFinished && trial instanceof BrokerTrial) trial.addTo(this.#coverage);
-    if (!this.#isInterrupted) await this.#rest(trial);
+    trial.end(observer.isInterrupted ? 'interrupted' : trial.hasGap ? 'unobserved' : 'finished');
+    if (observer.isInterrupted) return trial;
+    await observer.watchUnlessInterrupted(backMs + calmMs - observer.nowMs, () => false);
+    for (const service of observer.services) observer.results.judge(service);
+    if (observer.results.areCheap) await this.#read(trial.judged);
+    trial.noteDuration();
     return trial;
   }
 
-  /** Waits for the counts of the failure and for the services, and blames those that did not come back. */
-  async #waitForRecovery(trial: FailureTrial): Promise<void> {
-    trial.noteRecovery();
+  /** Waits for the services to pass the failure's mark, and for its counts. Returns the time at which they had passed. */
+  async #waitForRecovery(trial: FailureTrial): Promise<number> {
+    const observer = this.#observer;
+    if (observer.isInterrupted) return observer.nowMs;
+    const isLeftBehind = (service: WatchedService): boolean =>
+      trial.hasLost(service) || observer.results.findJudgement(service)?.isLeftBehind === true;
+    const services = trial.judged.filter((each) => !isLeftBehind(each));
+    const mark = await passMark(observer, {
+      failure: observer.trials.length - 1,
+      services,
+      isOver: () => trial.hasGap,
+    });
+    const backMs = observer.nowMs;
+    observer.recorder.marks.push(mark);
     // A result stays open for two minutes while a service is missing, even if that has been known since an earlier failure.
-    const expectsOpenResult = this.#trials.some(({ hasAbsence }) => hasAbsence);
-    let missing = trial.listMissing();
-    await this.#watchUnlessInterrupted(recoveryMsMax, () => {
-      missing = trial.listMissing();
-      if (this.#nowMs > trial.recoveredMs + aftermathMs) this.#awaited = missing.map(({ service }) => service);
-      return trial.backSinceMs < Infinity && (trial.isFinal || (expectsOpenResult && trial.isCounted));
-    });
-    // An outdated view cannot show that a service is still missing.
-    await this.#watchUnlessInterrupted(recoveryMsMax, () => {
-      missing = trial.listMissing();
-      return missing.length === 0 || trial.hasGap || !this.#environment.isViewBehind();
-    });
-    this.#awaited = [];
-    if (this.#isInterrupted || trial.hasGap) return;
-    for (const absence of missing.filter(({ isCertain }) => isCertain)) {
-      // A stall that begins late in a failure, or in a partition with little traffic, is found only in the next one.
-      const { earlierStopMs = -Infinity } = absence;
-      const earlier = this.#trials.findLast(
-        (each) => each.isFinished && each.covers(absence.service) && each.attempt.startMs <= earlierStopMs,
-      );
-      (earlier ?? trial).blame(absence.service, absence);
-    }
+    const expectsOpenResult = services.length < trial.judged.length;
+    const leftMs = trial.recoveredMs + recoveryMsMax - observer.nowMs;
+    await observer.watchUnlessInterrupted(leftMs, () => trial.isFinal || (expectsOpenResult && trial.isCounted));
+    return backMs;
   }
 
-  /** Lets the services work undisturbed, and compares their inputs with their results if that is cheap or needed now. */
-  async #rest(trial: FailureTrial): Promise<void> {
-    const calmSinceMs = Math.min(trial.backSinceMs, this.#nowMs);
-    this.#comparisons.endFailure(this.#nowMs - calmSinceMs);
-    await this.#watchUnlessInterrupted(calmSinceMs + calmMs - this.#nowMs, () => false);
-    if (this.#comparisons.areCheap || this.#drill.upcoming.length === 0) await this.#compare({ isLast: false });
-    trial.noteDuration();
-  }
-
+  /** Sets a last mark, reads the inputs before it with their results, and plans the repetitions that would decide a doubt. */
   async #conclude(): Promise<void> {
-    this.#update({ phase: 'concluding' });
-    await this.#watchUnlessInterrupted(
+    const observer = this.#observer;
+    const { results, trials } = observer;
+    if (observer.isInterrupted) return;
+    observer.update({ phase: 'concluding' });
+    // A rare writer has yet to show that it continued after the last failure.
+    const hasContinued = ({ readTopics, hadTraffic, endedMs, lastActiveMs }: WatchedService): boolean =>
+      readTopics.size > 0 ||
+      !hadTraffic ||
+      endedMs !== null ||
+      lastActiveMs > (trials.at(-1)?.recoveredMs ?? 0) - viewLagMs;
+    await observer.watchUnlessInterrupted(
       activeMs,
-      (view) =>
-        this.#trials.every(({ isCounted }) => isCounted) &&
-        (this.#drill.repetition !== undefined ||
-          this.#services.every((each) => !this.#coverage.awaitsTraffic(each, view, this.#nowMs))),
+      () => trials.every((each) => each.isCounted) && observer.services.every(hasContinued),
     );
-    await this.#compare({ isLast: true });
+    await this.#passCalmMark();
+    for (let services = observer.services; services.length > 0 && !observer.isInterrupted;) {
+      await this.#read(services);
+      services = services.filter((each) => results.findJudgement(each)?.awaitsResults === true);
+      await observer.watchUnlessInterrupted(services.length > 0 ? aftermathMs : 0, () => false);
+    }
+    const requests = Map.groupBy(observer.services, (each) => trials[results.findJudgement(each)?.repeat ?? -1]);
+    this.#repeats = [...requests].flatMap(([trial, own]) =>
+      trial === undefined
+        ? []
+        : toPlannedFailure(
+            trial.planned,
+            own.map(({ name }) => name),
+          ),
+    );
   }
 
-  #compare(options: { readonly isLast: boolean }): Promise<void> {
-    return this.#comparisons.compare(this.#services, this.#trials, options);
+  /** Writes the copies of inputs. They come after all other counts, because every reader handles them again. */
+  async #ask(): Promise<void> {
+    const observer = this.#observer;
+    const { results, recorder, watcher, drill } = observer;
+    const { copiesFor = [] } = drill.criteria;
+    const isAllowed = (topic: string): boolean =>
+      copiesFor === 'all' ||
+      watcher.services.every(
+        ({ name, readTopics, endedMs }) => !readTopics.has(topic) || endedMs !== null || copiesFor.includes(name),
+      );
+    const asked = observer.services.filter((service) => {
+      const topics = new Set(results.findJudgement(service)?.copies.map(({ topic }) => topic));
+      return topics.size > 0 && service.endedMs === null && topics.values().every(isAllowed);
+    });
+    if (asked.length === 0) return;
+    observer.update({ phase: 'asking' });
+    await observer.watchDuring(results.writeCopies(asked));
+    const mark = await passMark(observer, { failure: null, services: asked });
+    const patienceMs = Math.max(...asked.map((each) => results.findJudgement(each)?.patienceMs ?? 0));
+    await observer.watchUnlessInterrupted(patienceMs, () => false);
+    for (const service of asked)
+      if (listUnpassed(recorder.timeline, recorder.describe(service), mark, mark.untilMs).length === 0)
+        await observer.watchDuring(results.readCopies(service));
   }
 }

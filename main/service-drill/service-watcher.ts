@@ -8,7 +8,7 @@ import { isOwnToolClientId, isSchemaRegistryWriter } from '../core/clients/own-c
 import { partitionName } from '../core/ids.ts';
 import { isClusterHealthy } from './cluster-fitness.ts';
 import type { ClientConnections } from './service-drill-environment.ts';
-import { WatchedGroup, WatchedService } from './watched-service.ts';
+import { WatchedService } from './watched-service.ts';
 
 const isUsersWriter = (view: ClusterView, writer: ProducerView): boolean =>
   !isDemoProducer(view, writer) &&
@@ -41,7 +41,6 @@ export class ServiceWatcher {
   observe(view: ClusterView, nowMs: number): void {
     this.#startMs = Math.min(this.#startMs, nowMs);
     const growing = this.#findGrowing(view);
-    const growingTopics = new Set([...growing].map((name) => name.slice(0, name.lastIndexOf('-'))));
     this.#observeProcesses(view, nowMs);
     for (const writer of listServiceWrites(view)) {
       if (!isUsersWriter(view, writer) || writer.isFinishedCommand) continue;
@@ -57,7 +56,6 @@ export class ServiceWatcher {
     for (const group of view.groups)
       if (ownerOf(view, 'group', group.groupId) === null) this.#observeGroup(group, nowMs);
     for (const service of this.#services) {
-      service.hadInput ||= !service.isGone && [...service.readTopics].some((topic) => growingTopics.has(topic));
       if (service.hadTraffic) service.firstActiveMs = Math.min(service.firstActiveMs, nowMs);
       service.noteEnd(this.#findEndMs(service, nowMs), nowMs, () => isClusterHealthy(view));
     }
@@ -71,13 +69,11 @@ export class ServiceWatcher {
     return isConnected || !this.#connected.has(service) ? null : (service.endedMs ?? nowMs);
   }
 
-  /** Infers reads from a single view: a group with members counts as reading the partitions that grow. */
+  /** Infers reads from a single view: a running service counts as reading the partitions of its topics that grow. */
   assumeReads(view: ClusterView, nowMs: number): void {
-    const growing = new Set(view.partitions.filter(hasRate).map((each) => partitionName(each.topic, each.partition)));
-    for (const { view: group, reads } of this.#services.flatMap(({ groups }) => [...groups.values()]))
-      for (const { topic, partition, memberId } of group.partitions)
-        if (memberId !== null && growing.has(partitionName(topic, partition)))
-          reads.note(partitionName(topic, partition), nowMs);
+    for (const { topic, partition } of view.partitions.filter(hasRate))
+      for (const { readTopics, reads, endedMs } of this.#services)
+        if (endedMs === null && readTopics.has(topic)) reads.note(partitionName(topic, partition), nowMs);
   }
 
   /** A connection whose process was not found appears by its client id. It counts for the known services with that id and topic. */
@@ -139,9 +135,8 @@ export class ServiceWatcher {
     if (writer !== undefined && !owners.includes(writer)) owners.push(writer);
     if (owners.length === 0 && living.length > 0) owners.push(this.#require(groupId, nowMs));
     for (const owner of owners) {
-      const watched = owner.groups.get(groupId) ?? new WatchedGroup(group);
-      owner.groups.set(groupId, watched);
-      watched.observe(group, nowMs);
+      noteProgress(owner, owner.groups.get(groupId) ?? group, group, nowMs);
+      owner.groups.set(groupId, group);
       if (owner.process !== null) continue;
       for (const { topic } of partitions) owner.readTopics.add(topic);
       for (const { clientId } of living) owner.clientIds.add(clientId);
@@ -167,6 +162,21 @@ export class ServiceWatcher {
     const service = this.#find(name) ?? new WatchedService(this.#nextId++, name, nowMs);
     if (!this.#services.includes(service)) this.#services.push(service);
     return service;
+  }
+}
+
+function noteProgress({ reads, commits }: WatchedService, before: GroupView, now: GroupView, nowMs: number): void {
+  if (now === before) return;
+  const earlier = new Map(before.partitions.map((each) => [partitionName(each.topic, each.partition), each]));
+  const exceeds = (offset: number | null | undefined, known: number | null | undefined): boolean =>
+    (offset ?? 0) > (known ?? Infinity);
+  for (const { topic, partition, startOffset, committedOffset, fetchedOffset } of now.partitions) {
+    const name = partitionName(topic, partition);
+    const known = earlier.get(name);
+    const committed = known?.startOffset ?? known?.committedOffset ?? known?.firstFetchOffset;
+    const hasCommitted = exceeds(startOffset ?? committedOffset, committed);
+    if (hasCommitted) commits.note(name, nowMs);
+    if (hasCommitted || exceeds(fetchedOffset, known?.fetchedOffset)) reads.note(name, nowMs);
   }
 }
 

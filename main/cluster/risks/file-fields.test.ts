@@ -45,12 +45,12 @@ type HarmlessProjectField =
   | In<'generate', 'count keyField keys rate skew'>
   | In<'keySchema schema', 'message'>
   | In<'seed', 'avroJson consoleHeaders dates encoding format header key keySeparator wholeRow'>
-  | In<'services', 'instances match restarts stopTimeout traffic'>
+  | In<'services', 'expect instances match restarts stopTimeout traffic'>
   | In<'top', 'acls cluster name presets services topics users'>
   | In<'topics', 'configs generate partitions replicaAssignment replicationFactor'>;
 
 /** These have a question of their own, which main/host/services/service-manager.test.ts checks. */
-type ServiceField = In<'services', 'check command compose directory env'> | In<'top', 'compose'>;
+type ServiceField = In<'services', 'check command compose directory env verify'> | In<'top', 'compose'>;
 
 const riskyProjectFields: Record<Exclude<Fields<ProjectFile>, HarmlessProjectField | ServiceField>, object> = {
   'cluster.engine': { cluster: { engine } },

@@ -24,6 +24,8 @@ export const serviceDrillEndpointInputs = {
     confirmed: v.optional(names),
     /** Accepts that services inherit the address of a database or a queue on another machine. */
     allowsExternal: v.optional(v.boolean()),
+    /** The readers that the user allows to receive copies of inputs. A topic with any other reader gets no copies. */
+    copiesFor: v.optional(v.union([names, v.literal('all')])),
     grownFrom,
   }),
   /** Ends the drill, and responds when its failure has been repaired. */

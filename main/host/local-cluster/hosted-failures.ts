@@ -17,8 +17,6 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { ServiceDrillEnvironment, ServiceHandle } from '../../service-drill/service-drill-environment.ts';
 import { ServiceDrillEndpoints } from '../../service-drill/service-drill-endpoints.ts';
 import { FailureRunner, type FailureControl } from '../../service-drill/failure-runner.ts';
-import { InputComparer } from '../../service-drill/inputs/input-comparer.ts';
-import { countReadableRecords } from '../../service-drill/inputs/read-logs.ts';
 import { Repetitions } from '../../service-drill/repeat/repetitions.ts';
 import type { FailureRuns } from '../failure-runs/failure-runs.ts';
 import type { ClusterViewPublisher } from './cluster-view-publisher.ts';
@@ -40,11 +38,9 @@ type Options = Pick<FailureControl, 'handlers'> & {
 export function hostFailures(options: Options) {
   const { runtime, jobs, supervisor, directory, publisher, runs, handlers, push } = options;
   const { clock } = runtime;
-  const client = new ClusterClient({
-    runtime,
-    bootstrap: brokerEndpoints(supervisor.topology),
-    clientId: 'highwater-ui',
-  });
+  const createClient = () =>
+    new ClusterClient({ runtime, bootstrap: brokerEndpoints(supervisor.topology), clientId: 'highwater-ui' });
+  const client = createClient();
   const view = () => publisher.view();
   const listSeen = () => supervisor.view.producers.seen.list(clock.monotonicMs(), clock.wallMs());
   const judge = (seen: readonly SeenProducer[]) =>
@@ -61,7 +57,7 @@ export function hostFailures(options: Options) {
     restoreLeaders: () => supervisor.restorePreferredLeaders(),
     connections: supervisor.view.clients.services,
     isViewBehind: () => supervisor.view.producers.areReportsOverdue(clock.monotonicMs()),
-    countReadable: (range, countMax) => countReadableRecords(client, range, countMax),
+    fetches: supervisor.view.clients.fetches,
     listDeclared: () => options.declared().list(),
     client,
     services: {
@@ -69,7 +65,8 @@ export function hostFailures(options: Options) {
       instances: supervisor.declaredServices,
       faults: supervisor,
     },
-    createComparer: () => new InputComparer({ client, clock, registry: options.registry }),
+    registry: options.registry,
+    connect: () => ({ runtime, client: createClient() }),
   };
   const drills = new ServiceDrillEndpoints({
     ...environment,

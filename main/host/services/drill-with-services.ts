@@ -52,6 +52,7 @@ export async function planWithServices(manager: ServiceManager, plan: ServiceDri
   return {
     ...plan,
     obstacles: [...plan.obstacles, ...listBrokerRefusals(found)],
+    readers: [...(plan.readers ?? []), ...accepted.filter((name) => !plan.drill.criteria.traffic?.includes(name))],
     stopped: { accepted, unaccepted: needed.filter((name) => !accepted.includes(name)) },
     ...(external.length > 0 && { external }),
   };
@@ -70,8 +71,7 @@ function listJudged({ manager, listObserved }: DrillSetting, names: readonly str
         groupIds = [],
         readTopics = [],
       } = observed.find(({ name }) => name === service.name) ?? {};
-      const hasCheck = typeof manager.findRunner(service.name)?.definition.check === 'object';
-      const isReader = hasCheck || groupIds.length + readTopics.length > 0;
+      const isReader = groupIds.length + readTopics.length > 0;
       return { hasConnected, isReader, isActive: isServiceActive(service) };
     });
 }

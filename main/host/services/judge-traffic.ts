@@ -5,7 +5,7 @@
 
 export type JudgedService = {
   readonly hasConnected: boolean;
-  /** Whether it reads a topic now, did so in an earlier run, or has a check, which compares its inputs. */
+  /** Whether it reads a topic now, or did so in an earlier run. */
   readonly isReader: boolean;
   readonly isActive: boolean;
 };

@@ -4,6 +4,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterDirectory } from '../../cluster/supervisor/cluster-directory.ts';
 import { FreePortAllocator } from '../../cluster/supervisor/free-ports.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
+import { createTemporaryFile } from '../../cluster/supervisor/temporary-file.ts';
 import { externalBootstrapServers, portsOf } from '../../cluster/supervisor/topology.ts';
 import { listPlaceholders } from '../../drills/program-under-test/placeholders.ts';
 import type { ProjectService } from '../../project/project.ts';
@@ -82,6 +83,7 @@ export function createLocalSite(
     programs: nodeProgramLauncher({ completeEnvironment, lineLengthMax }),
     containers,
     valuesOf,
+    createTemporaryFile: (name) => createTemporaryFile(runtime.disk, name),
     findInherited: async (service) => findCommandAddresses(service, listOwnPorts()),
     declare: (services) => void (composeVariables = containers.listVariables(services)),
     async prepare({ name, command, directory, env, instances }) {

@@ -72,7 +72,7 @@ export async function planServiceProbe(handlers: RecordHandlers, facts: Facts): 
   const results = (await Promise.all(to.map((topic) => readEnds(handlers, topic)))).flat();
   const choices: Choice[] = [];
   for (const topic of inputs.slice(0, topicsMax)) {
-    const template = deriveTemplate(await readEnds(handlers, topic), results, check?.match);
+    const template = deriveTemplate(await readEnds(handlers, topic), results, service.match ?? (check && 'key'));
     if (template !== null) choices.push({ topic, template });
   }
   // The probe has one template for all its inputs, so it feeds only the topic that leads to most results.
@@ -87,9 +87,10 @@ export async function planServiceProbe(handlers: RecordHandlers, facts: Facts): 
     from,
     to,
     ...(check && { check: toWords(check.command) }),
+    ...(service.verify && { verify: toWords(service.verify.command) }),
     ...template,
     ...(project.origin && { file: project.origin.file }),
-    promise: 'at-least-once',
+    promise: service.expect ?? 'at-least-once',
     partitions: countProbePartitions(project, [...from, ...to]),
     forMs: defaultProbeMs,
   } satisfies InputOf<'probe.start'>;
@@ -98,7 +99,7 @@ export async function planServiceProbe(handlers: RecordHandlers, facts: Facts): 
 
 function findObstacle(
   { project, service: { name }, seen }: Facts,
-  { from, to, check }: ServiceProbePlan['request'],
+  { from, to, check, verify }: ServiceProbePlan['request'],
   choice: Choice | undefined,
 ): ServiceProbePlan['obstacle'] {
   if (seen.readTopics.length + seen.writtenTopics.length === 0)
@@ -108,7 +109,7 @@ function findObstacle(
     };
   if (from.length === 0)
     return { option: 'send', text: `${name} reads no topic, so the probe needs a command that sends it a record.` };
-  if (to.length === 0 && check === undefined)
+  if (to.length === 0 && check === undefined && verify === undefined)
     return {
       option: 'out',
       text: `${name} has written no results to a topic. If it stores them elsewhere, give it a “check” in the project file.`,

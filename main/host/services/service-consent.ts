@@ -15,7 +15,8 @@ const recordSchema = v.object({ accepted: v.array(v.string()) });
 /** Earlier acceptances are kept, so that a return to another branch does not ask again. */
 const keysMax = 1000;
 
-const listChecks = ({ check }: ProjectService): ServiceCheck[] => (typeof check === 'object' ? [check] : []);
+const listChecks = ({ check, verify }: ProjectService): ServiceCheck[] =>
+  [check, verify].filter((each) => typeof each === 'object');
 
 export class ServiceConsent {
   readonly #directory: ClusterDirectory;

@@ -155,6 +155,24 @@ export class ServiceRunner {
     return this.runHelper({ name: 'check', command: check.command }, timeoutMs, signal);
   }
 
+  /** Runs the service's `verify` command on a file of inputs. A failure is reported in the outcome. */
+  async verify(inputs: string, timeoutMs: number, signal: AbortSignal): Promise<CommandOutcome> {
+    const { verify } = this.definition;
+    if (verify === undefined) return buildUnstartedOutcome('it has no verify command');
+    const file = this.#options.site.createTemporaryFile?.('inputs.jsonl');
+    try {
+      file?.write(inputs);
+      const helper = {
+        name: 'verify command',
+        command: verify.command,
+        values: { ...(file && { inputs: file.path }) },
+      };
+      return await this.runHelper(helper, timeoutMs, signal);
+    } finally {
+      file?.remove();
+    }
+  }
+
   /**
    * Runs a command on this machine, with the service's folder and variables. A failure, or a lack of consent, is reported
    * in the outcome and in the service's output.

@@ -1,6 +1,7 @@
 // The interface through which services reach their machine. It is implemented in local-site.ts.
 
 import type { PlaceholderValues } from '../../drills/program-under-test/placeholders.ts';
+import type { TemporaryFile } from '../../drills/running/drill-environment.ts';
 import type { CommandService } from '../../project/project.ts';
 import type { ProgramLauncher } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -19,6 +20,8 @@ export type ServiceSite = {
   readonly containers?: Pick<ContainerSite, 'prepare' | 'findInherited' | 'listReplaced' | 'allowReplacing'>;
   /** With `isOutside`, the values are for a command that runs on this machine, beside the instance's container. */
   valuesOf(name: string, instance: number, isOutside?: boolean): PlaceholderValues;
+  /** Absent on a site whose programs read no files. */
+  createTemporaryFile?(name: string): TemporaryFile;
   markStarted(name: string, instance: number, pid: number): void;
   markExited(name: string, instance: number): void;
 };

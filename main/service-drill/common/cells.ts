@@ -13,7 +13,13 @@ import { capitalize, formatCount } from '../../core/text/format.ts';
 import { toStatedDuration } from '../../results/claims/claim-words.ts';
 import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
 import { describeAbsence, findWorstEncounter, wordFinding } from './finding-words.ts';
-import { isLeftUnchecked, lacksComparison, listServiceFindings, type ServiceFinding } from './service-findings.ts';
+import {
+  acceptsMissing,
+  isLeftUnchecked,
+  lacksComparison,
+  listServiceFindings,
+  type ServiceFinding,
+} from './service-findings.ts';
 import { describeUntested } from './reasons.ts';
 import { appliesTo, findMissingEvidence, hasMet, isAimedAt, isTested, listUnmetKinds } from './service-verdict.ts';
 
@@ -38,7 +44,7 @@ export type DrillCell = {
   /** The run in which the stated effect was greatest. */
   readonly runId: string | null;
   /** Set if `text` is a count whose records can be listed. */
-  readonly records: 'lost' | 'duplicated' | 'withoutResult' | null;
+  readonly records: 'lost' | 'duplicated' | 'withoutResult' | 'repeatedEffects' | null;
 };
 
 export type DrillSubject = { readonly drill: ServiceDrill; readonly service: DrilledService };
@@ -50,16 +56,26 @@ function toCell(tone: DrillCell['tone'], text: string, detail?: string, runId?: 
   return { tone, text, detail: detail ?? null, runId: runId ?? null, records: null };
 }
 
-/** Returns the repeats and the pause that are too ordinary to be findings. */
-function listOrdinaryEffects(findings: readonly ServiceFinding[], encounters: readonly Encounter[]): Effect[] {
+/** Returns the effects that the user has accepted, or that are too ordinary to be findings. */
+function listOrdinaryEffects(
+  service: DrilledService,
+  findings: readonly ServiceFinding[],
+  encounters: readonly Encounter[],
+): Effect[] {
   const repeats = encounters.filter(({ possibleRepeats }) => isPositive(possibleRepeats));
   const sessions = encounters.filter(({ session }) => session !== undefined);
   // The observed pause leaves out the session that the drill has ended.
   const pauses = encounters.filter(
     ({ waitedMs }) => sessions.length === 0 && toStatedDuration(waitedMs).valueMs >= announcedPauseMsMin,
   );
+  const listed = (each: Encounter): boolean =>
+    findings.some(({ kind, encounters: own }) => kind === 'repeatedEffects' && own.includes(each));
   const effects: Effect[] = [
-    { kind: 'duplicated', encounters: encounters.filter(({ duplicated }) => isPositive(duplicated)) },
+    {
+      kind: 'withoutResult',
+      encounters: encounters.filter((each) => acceptsMissing(service) && isPositive(each.withoutResult)),
+    },
+    { kind: 'duplicated', encounters: encounters.filter((each) => isPositive(each.duplicated) && !listed(each)) },
     { kind: 'fetchedAgain', encounters: repeats },
     { kind: 'session', encounters: sessions },
     { kind: 'wait', encounters: pauses },
@@ -75,7 +91,7 @@ export function buildCell(subject: DrillSubject, kind: FailureKind, before: Dril
   const encounters = listEncounters(drill, service, kind);
   const findings = listServiceFindings(drill, service, encounters);
   const [worst] = findings;
-  const effects = [...findings, ...listOrdinaryEffects(findings, encounters)];
+  const effects = [...findings, ...listOrdinaryEffects(service, findings, encounters)];
   const labels = effects.map((each) => wordFinding(service, each).label);
   const runId = (findWorstEncounter(effects[0] ?? { kind: 'wait', encounters })?.failure ?? own[0])?.runIds[0];
   const describe = (finding: ServiceFinding, detail = labels[1]): DrillCell => ({
@@ -120,15 +136,19 @@ const joinDetails = (...details: (string | undefined)[]): string | undefined =>
 function findCaveat({ drill, service }: DrillSubject, kind: FailureKind): string | undefined {
   const missing = findMissingEvidence(drill, service, kind);
   if (missing === 'sharedId' || missing === 'half') return 'not identified';
-  if (!lacksComparison(service) && !isLeftUnchecked(drill, service)) return undefined;
-  const awaitsComparison = drill.phase !== 'over' && service.inputs === null && service.obstacle === undefined;
-  return awaitsComparison ? 'not checked yet' : 'not checked';
+  const awaitsResults = listEncounters(drill, service, kind).some(
+    ({ withoutResult }) => (withoutResult?.most ?? 0) > (withoutResult?.least ?? 0),
+  );
+  const isSeen =
+    service.obstacle === 'writer' ? kind !== 'kill' : !lacksComparison(service) && !isLeftUnchecked(drill, service);
+  if (isSeen && !awaitsResults) return undefined;
+  return drill.phase === 'over' ? 'not checked' : 'not checked yet';
 }
 
 function findListedRecords({ inputs }: DrilledService, { kind, encounters }: ServiceFinding): DrillCell['records'] {
-  if (kind === 'withoutResult') return inputs?.isByCount ? null : kind;
+  if (kind === 'withoutResult') return inputs?.failures.some(({ places }) => places.length > 0) ? kind : null;
   if (kind === 'duplicated') return encounters.some(({ hasRepeatedResults }) => hasRepeatedResults) ? null : kind;
-  return kind === 'lost' ? kind : null;
+  return kind === 'lost' || kind === 'repeatedEffects' ? kind : null;
 }
 
 function describeUnmet(
@@ -138,7 +158,6 @@ function describeUnmet(
 ): DrillCell {
   if (!listUnmetKinds(drill, service).includes(kind)) return toCell('muted', 'Not affected');
   if (service.presence === 'ended') return toCell('undecided', 'Undecided', 'it ended');
-  if (service.isUnobservable) return toCell('undecided', 'Undecided', 'reads without a group');
   if (drill.problem !== null) return toCell('undecided', 'Undecided', 'the drill ended early');
   if (isRestartKind(kind)) return toCell('undecided', 'Undecided', 'not seen at work');
   const isPartial = encounters.some(({ wasMet }) => wasMet);
@@ -155,5 +174,7 @@ function findImprovement(now: DrillSubject, before: DrillSubject, kind: FailureK
     return `Nothing lost, was ${formatCount(earlier.lost?.least ?? 0)}`;
   if (worst?.kind === 'withoutResult' && hasEveryResult)
     return `No result missing, was ${formatCount(earlier.withoutResult?.least ?? 0)}`;
+  if (worst?.kind === 'repeatedEffects' && hasEveryResult && sumFigures(encounters).repeatedEffectCount === 0)
+    return `None handled twice, was ${formatCount(earlier.repeatedEffectCount)}`;
   return worst?.kind === 'absence' ? 'Came back this time' : null;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { MissingCause } from '../../contract/unanswered-inputs.ts';
 import { listSoftware } from '../../probe/common/program-library.ts';
 import { listDrillChanges, nameServices } from './changes.ts';
 import { buildDrill, type ServiceSketch } from './drills.test-kit.ts';
@@ -80,4 +81,36 @@ test.each([
 ] as const)('a plan without traffic states the usual duration for the profile %s', (profile, minutes) => {
   const drill = buildDrill([{ name: 'a', hadTraffic: false }], { profile, upcoming: [] });
   expect(describePlan({ drill, obstacles: [] }).summary).toContain(`That usually takes ${minutes} minutes.`);
+});
+
+function adviseOnMissing(cause: MissingCause, facts: Partial<ServiceSketch>) {
+  const failures = [{ failure: 1, count: 4, awaited: 0, places: [], cause }];
+  const inputs = { isCertain: true, failures };
+  const [change] = listDrillChanges(
+    buildDrill([{ name: 'a', readTopics: ['orders'], evidence: 'byKey', inputs, ...facts }]),
+  );
+  return `${change?.observation} ${change?.advice}`;
+}
+
+test.each([
+  ['cases@laptop (github.com/segmentio/kafka-go)', null, 'FetchMessage'],
+  ['faststream-0.6.3', { name: 'aiokafka', version: '0.15' }, 'NACK_ON_ERROR'],
+])(
+  'a service with the client id %s that sends nothing gets its own fix, and its sends are not blamed',
+  (clientId, software, fix) => {
+    const facts = { writtenTopics: [], hasCheck: true, software: listSoftware([{ clientId, software }]) } as const;
+    const text = adviseOnMissing('unstored', facts);
+    expect(text).toContain(fix);
+    expect(text).not.toMatch(/send|broker/);
+  },
+);
+
+test('the words of a fix agree with its code', () => {
+  expect(adviseOnMissing('committedFirst', { software: ['kafkajs'] })).toContain(
+    'await producer.send() inside eachMessage',
+  );
+});
+
+test('a reader without a group that skips inputs is told to join one', () => {
+  expect(adviseOnMissing('skipped', { lacksGroup: true })).toMatch(/never fetched them\. Read in a consumer group/);
 });

@@ -1,11 +1,12 @@
 // Lists what to change after a drill of the user's services. An entry states an observation, and gives only tested advice.
 
-import { isRestart, type DrilledService, type FailureKind, type ServiceDrill } from '../../contract/service-drill.ts';
+import { type DrilledService, type FailureKind, type ServiceDrill } from '../../contract/service-drill.ts';
+import type { MissingCause } from '../../contract/unanswered-inputs.ts';
 import { formatList, plural } from '../../core/text/format.ts';
 import { findAdvice, findFixCode, type Symptom } from '../../probe/common/advice-table.ts';
-import type { FixLines } from '../../probe/common/fix-code.ts';
+import { idempotentWriteCode, type FixLines } from '../../probe/common/fix-code.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
-import { listEncounters, sumFigures } from './figures.ts';
+import { listEncounters, sumFigures, type Encounter } from './figures.ts';
 import { findWorstEncounter, wordFinding } from './finding-words.ts';
 import { isLeftUnchecked, listServiceFindings, type ServiceFinding } from './service-findings.ts';
 import { findDoubt, type Doubt } from './reasons.ts';
@@ -15,7 +16,12 @@ import { isTested } from './service-verdict.ts';
 export type ChangeAction =
   /** `lossCount` is the number of failures in which the service lost records. */
   | { readonly kind: 'fix'; readonly producerKey: string; readonly lossCount: number }
-  | { readonly kind: 'inputs'; readonly count: number; readonly failureKind?: FailureKind }
+  | {
+      readonly kind: 'inputs';
+      readonly measure: 'withoutResult' | 'repeatedEffects';
+      readonly count: number;
+      readonly failureKind?: FailureKind;
+    }
   | { readonly kind: 'run'; readonly runId: string };
 
 export type DrillChange = {
@@ -66,57 +72,89 @@ function findFix(
   return { explanation, settings, advice, action: { kind: 'fix', producerKey, lossCount } };
 }
 
-function lookUp(symptom: Symptom, { software = [], usesSpring, hasCheck }: DrilledService): Content {
-  const hasExternalSink = hasCheck === true;
+function lookUp(
+  symptom: Symptom,
+  { software = [], usesSpring, hasCheck, readTopics, lacksGroup }: DrilledService,
+): Content {
+  const onlyProduces = readTopics.length === 0;
+  const hasExternalSink = hasCheck === true && !onlyProduces;
   // The code that commits after a write waits for a producer, which does not make a result outside Kafka safe.
   const code =
     hasExternalSink && symptom === 'commits-first' ? [] : findFixCode(symptom, software, usesSpring === true);
-  // Beside code, the general rule is enough. The words for Java would be wrong for Spring, which reports the same name.
-  const hints = code.length > 0 || software.includes('apache-kafka-java') ? [] : software;
-  const { change, price } = findAdvice(symptom, { hints, hasExternalSink, usesShareGroup: false, onlyProduces: false });
+  const hints = usesSpring ? ['spring', ...software] : software;
+  const traits = {
+    hints,
+    hasExternalSink,
+    usesShareGroup: false,
+    onlyProduces,
+    keepsOwnPositions: lacksGroup === true,
+  };
+  const { change, price } = findAdvice(symptom, traits);
   return { advice: price === null ? change : `${change} ${price}`, code };
 }
 
+const causeWords: Readonly<Record<MissingCause, readonly [explanation: string, symptom: Symptom]>> = {
+  skipped: ['It came back at a later offset, and never fetched them.', 'starts-at-end'],
+  committedFirst: ['An input was committed before its result was safe.', 'commits-first'],
+  exitedWithWork: ['It exited with work in progress, which it had already committed.', 'exits-with-work'],
+  ignoredAgain: ['It received them again after its restart, and moved past them without a result.', 'marks-first'],
+  unsent: ['It kept running and moved past them, although no broker had stored their results.', 'goes-on-after-errors'],
+  unstored: ['It kept running and moved past them without storing a result.', 'commits-first'],
+};
+
+const findCause = ({ inputs }: DrilledService, drill: ServiceDrill, { failure }: Encounter): MissingCause | undefined =>
+  inputs?.failures.find((each) => drill.failures[each.failure] === failure)?.cause;
+
 function findEvidence({ inputs }: DrilledService, finding: ServiceFinding): ChangeAction | null {
-  const count = sumFigures(finding.encounters).withoutResult?.least ?? 0;
-  const [failureKind, other] = new Set(finding.encounters.map(({ failure }) => failure.kind));
-  if (finding.kind === 'withoutResult' && !inputs?.isByCount)
-    return { kind: 'inputs', count, ...(failureKind && other === undefined && { failureKind }) };
+  const { kind, encounters } = finding;
+  const { withoutResult, repeatedEffectCount } = sumFigures(encounters);
+  const [failureKind, other] = new Set(encounters.map(({ failure }) => failure.kind));
+  const scope = failureKind && other === undefined && { failureKind };
+  if (kind === 'repeatedEffects') return { kind: 'inputs', measure: kind, count: repeatedEffectCount, ...scope };
+  if (kind === 'withoutResult' && inputs?.failures.some(({ places }) => places.length > 0))
+    return { kind: 'inputs', measure: kind, count: withoutResult?.least ?? 0, ...scope };
   const [runId] = findWorstEncounter(finding)?.failure.runIds ?? [];
   return runId === undefined ? null : { kind: 'run', runId };
 }
 
-function adviseOn(service: DrilledService, finding: ServiceFinding, predicate: string): Content | null {
+function adviseOn(
+  drill: ServiceDrill,
+  service: DrilledService,
+  finding: ServiceFinding,
+  predicate: string,
+): Content | null {
   const { kind, encounters } = finding;
   const worst = findWorstEncounter(finding);
   switch (kind) {
     case 'lost':
       return findFix(service, 'loses', encounters.length);
-    case 'withoutResult':
-      if (worst?.failure.kind === 'kill')
-        return {
-          explanation: 'An input was committed before its result was safe.',
-          ...lookUp('commits-first', service),
-        };
-      if (worst?.failure.kind === 'deploy')
-        return {
-          explanation: 'It exited with work in progress, which it had already committed.',
-          ...lookUp('exits-with-work', service),
-        };
-      return { explanation: 'Its sends may have failed.', ...lookUp('goes-on-after-errors', service) };
+    case 'withoutResult': {
+      if (service.evidence === 'byCheck') return lookUp('confirms-first', service);
+      const cause = worst && findCause(service, drill, worst);
+      return cause ? { explanation: causeWords[cause][0], ...lookUp(causeWords[cause][1], service) } : null;
+    }
+    case 'repeatedEffects':
+      return {
+        explanation: 'Its check printed their ids more often than in calm times.',
+        ...lookUp('two-writes', service),
+        code: [idempotentWriteCode],
+      };
+    case 'wrongResults':
+      return { explanation: 'Its output has the error.', ...lookUp('verify-failed', service) };
+    case 'exitCode':
+      return { advice: 'Look in its output for an error in its handler for SIGTERM, which may have left work undone.' };
     case 'killed':
       return lookUp('ignores-sigterm', service);
     case 'session':
       return lookUp(worst?.session?.isByDesign ? 'stays-by-design' : 'stays-in-group', service);
     case 'absence':
-      return { advice: 'Its own log may show the error.' };
+      return worst?.absence === 'ended'
+        ? { advice: 'Its own log may show the error.' }
+        : lookUp('stands-still', service);
     case 'duplicated':
       // Idempotence prevents only the copies of a retry.
       return encounters.some(({ hasRepeatedResults }) => hasRepeatedResults)
-        ? {
-            advice:
-              'These are further results for inputs that already had one. Whatever reads the results must tolerate them.',
-          }
+        ? lookUp('two-writes', service)
         : findFix(service, 'duplicates');
     case 'fetchedAgain':
       return { predicate: `${predicate}, and may have handled them twice`, advice: repeatAdvice };
@@ -139,13 +177,13 @@ function describeDoubt(
 ): Content {
   const fix = cause === 'mayHaveLost' ? findFix(service, 'loses') : null;
   const action = finding && findEvidence(service, finding);
-  return { cause, predicate, advice: step, action, unchecking: canBeLeftUnchecked ? 'offered' : null, ...fix };
+  const { code = [] } = cause === 'commitsAhead' ? lookUp('commits-first', service) : {};
+  return { cause, predicate, advice: step, code, action, unchecking: canBeLeftUnchecked ? 'offered' : null, ...fix };
 }
 
-/** Inputs are left without a result for one reason when a broker fails, for another in a deploy, and for a third in a crash. */
-function splitByCause(finding: ServiceFinding): ServiceFinding[] {
+function splitByCause(drill: ServiceDrill, service: DrilledService, finding: ServiceFinding): ServiceFinding[] {
   if (finding.kind !== 'withoutResult') return [finding];
-  const byCause = Map.groupBy(finding.encounters, ({ failure }) => (isRestart(failure) ? failure.kind : 'brokers'));
+  const byCause = Map.groupBy(finding.encounters, (each) => findCause(service, drill, each));
   return [...byCause.values()].map((encounters) => ({ ...finding, encounters }));
 }
 
@@ -171,13 +209,13 @@ function listEntries(drill: ServiceDrill, service: DrilledService): Entry[] {
     weight === 'fails' || (weight === 'amber' && isTested(service) && (kind !== 'wait' || !hasFailed));
   const entries = findings
     .filter(isListed)
-    .flatMap(splitByCause)
+    .flatMap((finding) => splitByCause(drill, service, finding))
     .map((finding) => {
       const { predicate } = wordFinding(service, finding);
       const content = { cause: finding.kind, predicate, action: findEvidence(service, finding) };
       return toEntry(finding.weight === 'fails' ? 'lost' : 'degraded', {
         ...content,
-        ...adviseOn(service, finding, predicate),
+        ...adviseOn(drill, service, finding, predicate),
       });
     });
   const doubt = findDoubt(drill, service);
@@ -187,7 +225,8 @@ function listEntries(drill: ServiceDrill, service: DrilledService): Entry[] {
   const risk = isTested(service) && sumFigures(encounters).lost?.most === 0 ? findFix(service, 'loses') : null;
   if (risk !== null)
     entries.push(toEntry('degraded', { cause: 'risk', predicate: 'lost nothing this time, but it can', ...risk }));
-  if (isTested(service) && isLeftUnchecked(drill, service) && !drill.criteria.isUncheckedImplied)
+  const isAccepted = isLeftUnchecked(drill, service) && service.doubt === undefined && !hasFailed;
+  if (isTested(service) && isAccepted && !drill.criteria.isUncheckedImplied)
     entries.push(
       toEntry('muted', {
         predicate: 'was left unchecked, so its results are not part of the verdict',

@@ -19,7 +19,6 @@ export function buildDrill(sketches: readonly ServiceSketch[], facts: Partial<Se
     presence: 'present',
     hadTraffic: true,
     metKinds: kinds,
-    isUnobservable: false,
     producers: [],
     inputs: null,
     ...service,

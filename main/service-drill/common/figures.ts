@@ -8,7 +8,7 @@ import type {
   ServiceEffect,
 } from '../../contract/service-drill.ts';
 import { findLikelyMs, withEstimate, type Wait } from '../../contract/waits.ts';
-import { atLeast, between, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
+import { between, isExact, largestInterval, sumIntervals, type Interval } from '../../core/interval.ts';
 
 /** The effect of one failure on one service. `withoutResult` is null if the service's inputs were not compared. */
 export type Encounter = ServiceEffect & {
@@ -16,10 +16,8 @@ export type Encounter = ServiceEffect & {
   readonly withoutResult: Interval | null;
   /** Set if `duplicated` counts repeated results, which exceed the copies from retries and have no list of records. */
   readonly hasRepeatedResults: boolean;
-  /** Whether a comparison shows that every input has its result. */
+  /** Whether the drill has shown that no result is missing. */
   readonly hasEveryResult: boolean;
-  /** The further results that nothing explains. */
-  readonly surplus: number;
   /** The records that it fetched again and may have handled twice. Null if its results show how many it did. */
   readonly possibleRepeats: Interval | null;
 };
@@ -29,7 +27,8 @@ type Count = 'lost' | 'duplicated' | 'fetchedAgain' | 'possibleRepeats' | 'witho
 /** A figure is null if it does not apply to the service, or if no failure has been measured. */
 export type Figures = Readonly<Record<Count, Interval | null>> & {
   readonly waitedMs: Wait | null;
-  readonly surplus: number;
+  readonly repeatedEffectCount: number;
+  readonly committedAhead: number;
   readonly exitCount: number;
 };
 
@@ -42,21 +41,21 @@ export function listEncounters(drill: ServiceDrill, service: DrilledService, kin
     const effect = failure.effects.find(({ serviceId }) => serviceId === service.id);
     if (effect === undefined || failure.kind !== (kind ?? failure.kind)) return [];
     const compared = service.inputs?.failures.find((each) => each.failure === index);
-    const withoutResult = compared === undefined ? null : between(compared.count, compared.count + compared.awaited);
-    const repeatedCount = service.repeatedResults?.[index] ?? compared?.repeated ?? 0;
-    const hasRepeatedResults = repeatedCount > (effect.duplicated?.least ?? (service.hasCheck ? 0 : Infinity));
-    const duplicated = hasRepeatedResults ? atLeast(repeatedCount) : effect.duplicated;
-    const isBalanced = withoutResult?.most === 0 && compared?.hasFurtherResults !== true;
-    const areRepeatsCounted = service.inputs?.isByCount === true || (service.repeatedResults ?? null) !== null;
+    const { count = 0, awaited = null } = compared ?? {};
+    const withoutResult = compared === undefined ? null : between(count, awaited === null ? null : count + awaited);
+    const { repeatedResults: repeated } = effect;
+    const retriedCount = effect.duplicated?.least ?? 0;
+    const hasRepeatedResults = repeated !== undefined && repeated.least > retriedCount;
+    const isCounted = repeated !== undefined && isExact(repeated) && repeated.least === retriedCount;
     return {
       ...effect,
       failure,
       withoutResult,
-      duplicated,
+      duplicated: hasRepeatedResults || isCounted ? repeated : effect.duplicated,
       hasRepeatedResults,
-      hasEveryResult: isBalanced && service.inputs?.uncomparedTopics === undefined,
-      surplus: compared?.surplus ?? 0,
-      possibleRepeats: areRepeatsCounted ? null : effect.fetchedAgain,
+      hasEveryResult:
+        withoutResult?.most === 0 || service.evidence === 'byVerify' || service.evidence === 'byResending',
+      possibleRepeats: repeated === undefined ? effect.fetchedAgain : null,
     };
   });
 }
@@ -66,6 +65,8 @@ export function sumFigures(encounters: readonly Encounter[]): Figures {
     const figures = encounters.flatMap((each) => each[name] ?? []);
     return figures.length === 0 ? null : sumIntervals(figures);
   };
+  const total = (count: (each: Encounter) => number | undefined): number =>
+    encounters.reduce((all, each) => all + (count(each) ?? 0), 0);
   return {
     lost: sum('lost'),
     duplicated: sum('duplicated'),
@@ -73,9 +74,10 @@ export function sumFigures(encounters: readonly Encounter[]): Figures {
     possibleRepeats: sum('possibleRepeats'),
     withoutResult: sum('withoutResult'),
     rejected: sum('rejected'),
-    surplus: encounters.reduce((total, { surplus }) => total + surplus, 0),
+    repeatedEffectCount: total(({ repeatedEffects }) => repeatedEffects?.count),
+    committedAhead: total(({ committedAhead }) => committedAhead),
     waitedMs: encounters.length === 0 ? null : findLongestWait(encounters.map(({ waitedMs }) => waitedMs)),
-    exitCount: encounters.reduce((total, { exitCount }) => total + exitCount, 0),
+    exitCount: total(({ exitCount }) => exitCount),
   };
 }
 

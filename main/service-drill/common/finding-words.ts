@@ -5,7 +5,7 @@ import { findLikelyMs, type Wait } from '../../contract/waits.ts';
 import { formatInterval, isUnknown, none, unknown, type Interval } from '../../core/interval.ts';
 import { formatCount, formatDuration, formatList, plural } from '../../core/text/format.ts';
 import { formatDuplicates, formatLoss, toStatedDuration } from '../../results/claims/claim-words.ts';
-import { nameFailure, nameOccasion } from './failure-words.ts';
+import { kindWords, nameFailure, nameOccasion } from './failure-words.ts';
 import { sumFigures, type Encounter } from './figures.ts';
 import type { ServiceFinding } from './service-findings.ts';
 
@@ -71,23 +71,33 @@ export function wordFinding(
     case 'withoutResult': {
       const { least, most } = figures.withoutResult ?? none;
       const bound = least === most ? '' : 'at least ';
-      if (service.inputs?.isByCount)
+      if (service.evidence === 'byCheck')
         return {
-          label: `${plural(least, 'result')} too few`,
-          predicate: `wrote ${plural(least, 'result')} too few for its inputs${occasions}`,
+          label: `${formatCount(least)} never written`,
+          predicate: `accepted ${plural(least, 'record')} that it never wrote${occasions}`,
         };
       return {
         label: `${bound}${formatCount(least)} without a result`,
         predicate: `left ${bound}${plural(least, 'input')} without a result${occasions}`,
       };
     }
-    case 'awaitedResult': {
-      const count = figures.withoutResult?.most ?? 0;
+    case 'repeatedEffects':
       return {
-        label: `${formatCount(count)} without a result so far`,
-        predicate: `had no result yet for ${plural(count, 'committed input')}`,
+        label: `${formatCount(figures.repeatedEffectCount)} handled twice`,
+        predicate: `repeated the effect of ${plural(figures.repeatedEffectCount, 'input')}${occasions}`,
       };
-    }
+    case 'wrongResults':
+      return {
+        label: 'verify failed',
+        predicate: `failed its verify command after ${worst ? kindWords[worst.failure.kind].noun : 'a failure'}`,
+      };
+    case 'commitsAhead':
+      return {
+        label: `${formatCount(figures.committedAhead)} committed ahead`,
+        predicate: `committed ${plural(figures.committedAhead, 'new input')} while all its writes were held`,
+      };
+    case 'exitCode':
+      return { label: `exit code ${worst?.exitCode}`, predicate: `exited with ${worst?.exitCode} after SIGTERM` };
     case 'rejected': {
       const rejected = figures.rejected ?? unknown;
       const writes = isUnknown(rejected) ? 'writes' : formatAmount(rejected, 'write');
@@ -102,15 +112,14 @@ export function wordFinding(
       const when = worst === undefined ? '' : ` after ${nameFailure(worst.failure)}`;
       return { label: absence, predicate: `${absence}${when}, and did not come back` };
     }
-    case 'surplus': {
-      const results = plural(figures.surplus, 'result');
+    case 'duplicated': {
+      // The ordinary repeats of other failures are no part of this finding.
+      const kinds = formatList([...new Set(finding.encounters.map(({ failure }) => kindWords[failure.kind].noun))]);
       return {
-        label: `${results} too many`,
-        predicate: `wrote ${results} too many, and was not seen to fetch as many inputs again`,
+        label: `${formatNumber(duplicated)} duplicated`,
+        predicate: `${formatDuplicates(duplicated)} in ${kinds}`,
       };
     }
-    case 'duplicated':
-      return { label: `${formatNumber(duplicated)} duplicated`, predicate: formatDuplicates(duplicated) };
     case 'fetchedAgain': {
       const repeats = figures.possibleRepeats ?? none;
       return {
@@ -151,11 +160,11 @@ export function findWorstEncounter({ kind, encounters }: Omit<ServiceFinding, 'w
   const measure = (each: Encounter): number => {
     if (kind === 'wait')
       return isUnknown(each.waitedMs) ? findLikelyMs(each.waitedMs) : toStatedDuration(each.waitedMs).valueMs;
-    if (kind === 'absence' || kind === 'expired') return 0;
+    if (kind === 'absence' || kind === 'expired' || kind === 'wrongResults' || kind === 'exitCode') return 0;
     if (kind === 'mayHaveLost') return each.lost?.most ?? Number.MAX_VALUE;
-    if (kind === 'awaitedResult') return each.withoutResult?.most ?? 0;
+    if (kind === 'repeatedEffects') return each.repeatedEffects?.count ?? 0;
     if (kind === 'rejected') return each.rejected?.most ?? 0;
-    if (kind === 'surplus') return each.surplus;
+    if (kind === 'commitsAhead') return each.committedAhead ?? 0;
     if (kind === 'killed') return each.killedAfterMs ?? 0;
     if (kind === 'session') return each.session?.timeoutMs ?? 0;
     return kind === 'exits' ? each.exitCount : (each[kind]?.least ?? 0);

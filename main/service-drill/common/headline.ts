@@ -13,7 +13,8 @@ import {
 import { capitalize, formatList, plural } from '../../core/text/format.ts';
 import { describeTimeLeft, kindWords, nameFailure, nameOccasion, nameTargets } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
-import { isLeftUnchecked, listServiceFindings } from './service-findings.ts';
+import { acceptsMissing, isLeftUnchecked, listServiceFindings } from './service-findings.ts';
+import { listNotes } from './notes.ts';
 import { describeDeclaredTraffic, explainVerdict, findDoubt } from './reasons.ts';
 import { sortServices } from './result-table.ts';
 import { countUnattributedLost, isTested, judgeDrill, judgeService, type ServiceVerdict } from './service-verdict.ts';
@@ -60,7 +61,8 @@ function describeWaiting(drill: ServiceDrill): DrillHeadline {
       title: `Waiting for ${formatList(drill.pausedWriters)} to write again.`,
       detail: 'The drill continues without a writer that has paused for a minute.',
     };
-  const detail = 'The first failure begins ten seconds after the last service has begun its work.';
+  const detail =
+    'The first failure begins once every service has worked calmly for ten seconds, and has handled twenty inputs.';
   return { tone: 'muted', title: `Watching ${listNames(present)}.`, detail };
 }
 
@@ -72,14 +74,20 @@ function describeProgress(drill: ServiceDrill): DrillHeadline {
     return {
       tone: 'muted',
       title: 'Comparing inputs with results.',
-      detail: 'If results are missing or traffic is rare, the drill waits for up to three minutes.',
+      detail: 'The drill waits until every service has handled the inputs so far.',
+    };
+  if (phase === 'asking' && problem === null)
+    return {
+      tone: 'muted',
+      title: 'Writing the inputs without a result once more.',
+      detail: 'A copy that gets a result proves that the first one was lost, and not skipped on purpose.',
     };
   const awaited = drill.services.filter(({ isAwaited }) => isAwaited);
   if (awaited.length > 0 && problem === null)
     return {
       tone: 'degraded',
       title: `Waiting for ${listNames(awaited)} to come back.`,
-      detail: 'The drill waits for up to two minutes.',
+      detail: 'A service fails if it makes no progress for two minutes.',
     };
   const failure = failures.at(-1) ?? { kind: 'restart', brokerIds: [] };
   const targets = nameTargets(failure);
@@ -126,11 +134,8 @@ function describeUnrestarted({ criteria: { restarted = [] }, services, kinds, re
 /** Returns the sentences on what the drill has left out. */
 function describeScope(drill: ServiceDrill): string {
   const passed = selectByVerdict(drill, 'passed');
-  const unchecked = passed.filter((service) => isLeftUnchecked(drill, service));
-  const counted = passed.filter((service) => service.inputs?.isByCount && !unchecked.includes(service));
   return joinSentences([
-    unchecked.length > 0 && `The results of ${listNames(unchecked)} were left unchecked.`,
-    counted.length > 0 && `The results of ${listNames(counted)} were compared by count.`,
+    ...listNotes(drill, passed, listNames),
     explain(drill, 'notTested', 'were not tested'),
     describeUnrestarted(drill),
   ]);
@@ -212,10 +217,11 @@ function describePassed(drill: ServiceDrill): DrillHeadline {
   const uncheckedCount = passed.filter((service) => isLeftUnchecked(drill, service)).length;
   const hasWriters = passed.some((service) => sumFigures(listEncounters(drill, service)).lost !== null);
   const share = passed.length === 1 ? 'its results' : `the results of ${uncheckedCount}`;
-  const title =
-    uncheckedCount > 0
-      ? `${subject} came back from ${failures}, with ${share} left unchecked.`
-      : `${subject} survived ${failures}${hasWriters ? ', and lost no acknowledged record' : ''}.`;
+  const isQualified = uncheckedCount > 0 || passed.some(acceptsMissing);
+  const leftOut = uncheckedCount > 0 ? `, with ${share} left unchecked` : '';
+  const title = isQualified
+    ? `${subject} came back from ${failures}${leftOut}.`
+    : `${subject} survived ${failures}${hasWriters ? ', and lost no acknowledged record' : ''}.`;
   return { tone: 'ok', title, detail: describeScope(drill) };
 }
 
@@ -333,3 +339,7 @@ export function describePlan(plan: ServiceDrillPlan): { readonly summary: string
   });
   return { summary, risk: atRisk.length === 0 ? null : atRisk.join(' ') };
 }
+
+/** Returns the separate question that allows copies of inputs on a cluster that the user keeps. */
+export const describeCopies = (readers: readonly string[]): string =>
+  `Write inputs without a result once more at the end, which tells a filter from a loss. ${formatList(readers)} may then handle them again.`;

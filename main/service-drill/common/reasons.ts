@@ -1,18 +1,13 @@
 // Gives the one reason for a service's verdict, and for an undecided service, the one step that would decide it.
 
 import { isRestartKind, type DrilledService, type ServiceDrill } from '../../contract/service-drill.ts';
-import type { ComparisonObstacle } from '../../contract/unanswered-inputs.ts';
+import type { ComparisonObstacle, ResultDoubt } from '../../contract/unanswered-inputs.ts';
 import { formatList } from '../../core/text/format.ts';
 import { kindWords, nameFailure } from './failure-words.ts';
 import { listEncounters } from './figures.ts';
+import { listNotes } from './notes.ts';
 import { wordFinding } from './finding-words.ts';
-import {
-  hasUncheckableSends,
-  isLeftUnchecked,
-  listServiceFindings,
-  type ServiceFinding,
-  type FindingKind,
-} from './service-findings.ts';
+import { hasUncheckableSends, listServiceFindings, type ServiceFinding, type FindingKind } from './service-findings.ts';
 import {
   findMissingEvidence,
   isUnidentified,
@@ -32,34 +27,74 @@ export type Doubt = {
   readonly finding: ServiceFinding | null;
 };
 
-const obstacleWords: Readonly<Record<ComparisonObstacle, string>> = {
-  noResults: 'writes no results to Kafka, so Highwater cannot see what it does with a record',
-  irregular: 'has results that match its inputs neither by key nor by count, as with a filter or an aggregation',
-  tooLarge: 'had too many records for a comparison of its inputs with its results',
-  unreadable: 'has results that could not be read back, for example because retention or compaction removed some',
-  checkFails: 'has a check that kept failing',
-  checkHangs: 'has a check that did not finish within 30 s',
-  checkMatchesNothing: 'has a check that printed the id of none of its inputs',
+const acceptanceStep = 'Leave it unchecked if you check its results in another way.';
+const verifyStep = 'Give it a verify command in the project file, which compares its results with its inputs.';
+const skipStep = 'If it may skip such inputs, give it “expect: at-most-once” in the project file.';
+
+/** Each entry has a predicate, whose subject is the service, and the step that would decide it. */
+const doubtWords: Readonly<Record<ComparisonObstacle | ResultDoubt, readonly [string, string]>> = {
+  noResults: [
+    'writes no results to Kafka, so Highwater cannot see what it does with a record',
+    `Give it a check in the project file, which prints the id of each result that it has stored. ${acceptanceStep}`,
+  ],
+  noIds: [
+    'has results that repeat no id of its inputs, and no hold of its writes showed the order of its commits',
+    `${verifyStep} ${acceptanceStep}`,
+  ],
+  irregular: [
+    'gives results to only some inputs, and its choice could not be reproduced',
+    `${verifyStep} ${acceptanceStep}`,
+  ],
+  notAsked: [
+    'also skips inputs in calm times, so only copies of inputs can show whether it lost any',
+    'Drill again and allow copies of inputs, in the confirmation or with --copies.',
+  ],
+  remembers: [
+    'skips inputs in calm times, and ignores the copy of an input that it has handled, so copies cannot show a loss',
+    `${verifyStep} ${acceptanceStep}`,
+  ],
+  writer: [
+    'only writes, and was not seen to send its unacknowledged records again after a kill',
+    `Give it a check in the project file, which prints the id of each record that it has accepted. ${acceptanceStep}`,
+  ],
+  tooLarge: ['had too many records for a comparison of its inputs with its results', 'Drill it with less traffic.'],
+  unreadable: [
+    'has results that could not be read back, for example because retention or compaction removed some',
+    acceptanceStep,
+  ],
+  checkFails: ['has a check that kept failing', 'Correct the check. Its error is in the output of the service.'],
+  checkHangs: ['has a check that did not finish within 30 s', 'Make the check faster, and let it ask for no input.'],
+  checkMatchesNothing: [
+    'has a check that printed no id that identifies one of its records',
+    'Let the check print one id for each result, and set match to the place of that id in a record. If the service merges its inputs, give it a verify command instead.',
+  ],
+  late: [
+    'gave no result to the inputs that reached it late',
+    `The missing inputs are just those that reached it late, as with a filter by age. ${skipStep}`,
+  ],
+  once: [
+    'left inputs without a result once',
+    `That did not recur when the failure was repeated, so look for these inputs in its log. ${skipStep}`,
+  ],
+  commitsAhead: [
+    'committed new inputs while all its writes were held',
+    `A crash loses those inputs, unless it skips them or keeps their work on disk. Commit only after the write. If it is safe as it is, a verify command in the project file decides that.`,
+  ],
+  behind: ['did not work through its inputs in time', 'Drill it with less traffic, or look for a stall in its log.'],
+  verifyFails: [
+    'has a verify command that failed before the first failure',
+    'Correct the command. Its error is in the output of the service.',
+  ],
 };
 
-const checkStep = 'Give it a check in the project file, which prints the id of each result that it has stored.';
-const obstacleSteps: Partial<Record<ComparisonObstacle, string>> = {
-  tooLarge: 'Drill it with less traffic.',
-  checkFails: 'Correct the check. Its error is in the output of the service.',
-  checkHangs: 'Make the check faster, and let it ask for no input.',
-  checkMatchesNothing: 'Let the check print one id for each result, and set match to the place of that id in an input.',
-};
+const declaredObstacles: readonly ComparisonObstacle[] = ['noResults', 'noIds', 'irregular', 'remembers'];
 
-const acceptanceStep = 'Leave it unchecked if you verify its results in another way.';
 const findingSteps: Partial<Record<FindingKind, string>> = {
-  withoutResult: 'Look for failed sends in its log. If it skips or merges inputs on purpose, leave it unchecked.',
-  awaitedResult: 'Look for failed sends in its log. If it delays results on purpose, leave it unchecked.',
-  surplus: 'Look for repeated results in its output. If it adds results on purpose, leave it unchecked.',
+  commitsAhead: doubtWords.commitsAhead[1],
   rejected: 'Let its producer retry a write that a broker rejects, and repeat the failure.',
   expired:
     'Let its producer keep trying for longer than a failure lasts (delivery.timeout.ms, or more retries), and repeat the failure.',
 };
-const comparisonDoubts: readonly FindingKind[] = ['withoutResult', 'awaitedResult', 'surplus'];
 
 function describeEnding(drill: ServiceDrill, { ending }: DrilledService): string {
   if (ending === undefined) return 'ended while the cluster was healthy';
@@ -72,17 +107,9 @@ function describeEnding(drill: ServiceDrill, { ending }: DrilledService): string
 
 export function describeUntested(drill: ServiceDrill, service: DrilledService): string {
   if (isUnidentified(drill, service)) return 'not identified';
+  if (service.isInCrashLoop) return 'in a crash loop';
   if (service.presence === 'absent') return service.isStopped ? 'not running' : 'never connected';
   return service.presence === 'ended' ? describeEnding(drill, service) : 'no traffic';
-}
-
-function describeUncompared({ inputs, obstacle, writtenTopics, hasCheck }: DrilledService): string {
-  if (inputs?.uncomparedTopics)
-    return `has no results that match its inputs from ${formatList(inputs.uncomparedTopics)}`;
-  if (hasCheck && obstacle === 'irregular')
-    return 'has a check that does not print exactly the ids of its inputs, as with a filter, or with ids that were used before';
-  const reason = obstacle ?? (writtenTopics.length === 0 ? 'noResults' : 'irregular');
-  return obstacleWords[reason];
 }
 
 /** Whether the results of a reader without a known process may be in the row of a writer without one. */
@@ -97,6 +124,15 @@ export function describeDeclaredTraffic({ criteria: { traffic } }: ServiceDrill)
   return `The traffic comes from ${formatList(traffic)}, whose output may show why it paused or did not arrive.`;
 }
 
+/** The keys that would decide a service belong to its declaration. */
+function describeUnseen({ criteria }: ServiceDrill, { name, obstacle = 'noIds' }: DrilledService): [string, string] {
+  const [predicate, step] = doubtWords[obstacle];
+  const needsDeclaration = criteria.restarted?.includes(name) !== true && declaredObstacles.includes(obstacle);
+  if (!needsDeclaration) return [predicate, step];
+  const benefit = obstacle === 'noIds' ? 'the drill can hold its writes' : 'it can have a check or a verify command';
+  return [predicate, `Declare it in highwater.yaml, so that ${benefit}. ${acceptanceStep}`];
+}
+
 function describeMissing(drill: ServiceDrill, service: DrilledService, cause: MissingEvidence): [string, string] {
   switch (cause) {
     case 'unidentified':
@@ -108,11 +144,6 @@ function describeMissing(drill: ServiceDrill, service: DrilledService, cause: Mi
       return [describeEnding(drill, service), 'Find the reason in its log, and drill again.'];
     case 'unfinished':
       return ['is undecided, because the drill did not run to its end', 'Drill again.'];
-    case 'unobservable':
-      return [
-        'reads without a group, so the brokers cannot show whether it continued',
-        'Let it read in a consumer group.',
-      ];
     case 'sharedId':
       return [
         'has no known process and a default client id, so it may be several programs',
@@ -144,9 +175,9 @@ function describeMissing(drill: ServiceDrill, service: DrilledService, cause: Mi
           'has no known process, so Highwater cannot tell which writes are its results',
           'Give its producer the client id of its consumer. If it writes nothing to Kafka, leave it unchecked.',
         ];
-      if (service.obstacle === 'noResults' && drill.criteria.restarted?.includes(service.name))
-        return [describeUncompared(service), `${checkStep} ${acceptanceStep}`];
-      return [describeUncompared(service), (service.obstacle && obstacleSteps[service.obstacle]) ?? acceptanceStep];
+      return describeUnseen(drill, service);
+    case 'inDoubt':
+      return [...doubtWords[service.doubt ?? 'behind']];
     case 'partial':
       return ['went through only the repeated failures', 'Run a whole drill for a verdict.'];
   }
@@ -159,7 +190,10 @@ export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt |
   const findings = listServiceFindings(drill, service, listEncounters(drill, service));
   const [finding] = findings;
   // Leaving the service unchecked would not remove a doubt about its sends, so that one has the deciding step.
-  const acceptable: readonly FindingKind[] = hasUncheckableSends(drill, service) ? ['expired'] : comparisonDoubts;
+  const acceptable: readonly FindingKind[] = [
+    ...(hasUncheckableSends(drill, service) ? (['expired'] as const) : []),
+    ...(service.doubt === undefined ? (['withoutResult'] as const) : []),
+  ];
   const deciding = findings.find(({ kind, weight }) => weight === 'doubt' && !acceptable.includes(kind));
   // The figures of a row that may be several programs, or of an unfinished drill, are no basis for advice.
   const isMissingFirst = missing === 'ended' || missing === 'unfinished' || missing === 'sharedId';
@@ -173,13 +207,17 @@ export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt |
     };
   const cause = missing ?? 'unfinished';
   const [predicate, step] = describeMissing(drill, service, cause);
-  return { cause, predicate, step, canBeLeftUnchecked: cause === 'notChecked', finding: null };
+  return {
+    cause,
+    predicate,
+    step,
+    canBeLeftUnchecked: cause === 'notChecked' && service.obstacle !== 'notAsked',
+    finding: null,
+  };
 }
 
 function chooseStep(service: DrilledService, kind: FindingKind): string {
-  // The results of a check are not sent to Kafka.
-  if (service.hasCheck && (kind === 'withoutResult' || kind === 'awaitedResult'))
-    return 'Look for these inputs in its log, and make sure that it commits only after it has stored a result.';
+  if (kind === 'withoutResult') return doubtWords[service.doubt ?? 'irregular'][1];
   if (kind === 'expired' && service.readTopics.length === 0)
     return 'Look for failed sends in its log. If it has some, let its producer keep trying for longer than a failure lasts. Otherwise leave it unchecked.';
   return findingSteps[kind] ?? describeLossStep(service);
@@ -201,8 +239,5 @@ export function explainVerdict(drill: ServiceDrill, service: DrilledService): st
   const deciding = findings.filter(({ weight }) => weight === findings[0]?.weight);
   const predicates = formatList(deciding.map((each) => wordFinding(service, each).predicate));
   const sentence = `${name} ${findings.length > 0 ? predicates : 'came back after every failure'}.`;
-  if (verdict === 'passed' && isLeftUnchecked(drill, service)) return `${sentence} Its results were not checked.`;
-  return verdict === 'passed' && service.inputs?.isByCount
-    ? `${sentence} Its results were compared by count.`
-    : sentence;
+  return verdict === 'passed' ? [sentence, ...listNotes(drill, [service], () => name)].join(' ') : sentence;
 }

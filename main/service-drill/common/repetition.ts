@@ -17,7 +17,7 @@ function listDecidingFailures(drill: ServiceDrill, service: DrilledService): Dri
     .filter(({ weight }) => weight !== 'amber')
     .flatMap(({ encounters }) => encounters.map(({ failure }) => failure));
   // A service that has failed by not coming back has missed every later failure because of that.
-  const mayMeetThem = isTested(service) && !service.isUnobservable && judgeService(drill, service) !== 'failed';
+  const mayMeetThem = isTested(service) && judgeService(drill, service) !== 'failed';
   const unmet = mayMeetThem && drill.problem === null ? listUnmetKinds(drill, service) : [];
   return [...harmful, ...drill.failures.filter((each) => unmet.includes(each.kind) && isAimedAt(each, service))];
 }

@@ -38,9 +38,7 @@ export function formatAdvice({ subjects, advice, unchecking }: DrillChange): str
 
 function describeComparison(drill: ServiceDrill, service: DrilledService) {
   if (isLeftUnchecked(drill, service)) return 'leftUnchecked';
-  if (service.readTopics.length === 0) return null;
-  if (lacksComparison(service)) return 'notChecked';
-  return service.inputs?.isByCount ? 'byCount' : 'byKey';
+  return lacksComparison(service) ? 'notChecked' : (service.evidence ?? null);
 }
 
 export function summarizeDrill(drill: ServiceDrill) {
@@ -50,23 +48,24 @@ export function summarizeDrill(drill: ServiceDrill) {
   const services = buildDrillTable({ drill, previous: null }).rows.map(({ service, verdict }) => {
     const isMeasured = verdict !== 'notTested';
     const encounters = isMeasured ? listEncounters(drill, service) : [];
-    const { waitedMs, ...counts } = sumFigures(encounters);
+    const { waitedMs, lost, duplicated, fetchedAgain, withoutResult, rejected } = sumFigures(encounters);
     const timeouts = encounters.flatMap(
       ({ session, failure }) => (failure.kind === 'deploy' && session?.timeoutMs) || [],
     );
-    const { lost, duplicated, fetchedAgain, withoutResult, rejected } = counts;
     return {
       name: service.name,
       verdict,
       reason: explainVerdict(drill, service),
       nextStep: findDoubt(drill, service)?.step ?? null,
       comparison: isMeasured ? describeComparison(drill, service) : null,
+      expect: service.expect ?? null,
       lost,
       duplicated,
       fetchedAgain,
       withoutResult,
       rejected: lost && (rejected ?? none),
       waitedMs: toBounds(waitedMs),
+      deployExitCode: encounters.find(({ exitCode }) => exitCode !== undefined)?.exitCode ?? null,
       derivedDeployPauseMs: timeouts.length === 0 ? null : Math.max(...timeouts),
     };
   });
@@ -143,7 +142,7 @@ function renderHtml(compared: ComparedDrill): string {
         `<td class="${tone}">${twoLines(tone === 'unharmed' ? `✓ ${text}` : text, second)}</td>`,
     );
     const verdict = `<td class="verdict ${row.verdict}">${row.label ?? ''}</td>`;
-    return `<tr><th>${twoLines(row.service.name, row.detail)}</th>${verdict}${cells.join('')}</tr>`;
+    return `<tr><th>${twoLines(row.service.name, [row.detail, row.note].filter(Boolean).join(', '))}</th>${verdict}${cells.join('')}</tr>`;
   });
   const changes = listDrillChanges(drill).map((each) => {
     const code = each.settings.length === 0 ? '' : `<pre>${escapeMarkup(each.settings.join('\n'))}</pre>`;

@@ -11,6 +11,7 @@ import {
 import { formatList, plural } from '../../core/text/format.ts';
 import { buildCell, type DrillCell } from './cells.ts';
 import { kindWords, nameBrokers } from './failure-words.ts';
+import { hasUnseenEffects } from './notes.ts';
 import { findDoubt } from './reasons.ts';
 import { isAimedAt, judgeService, type ServiceVerdict } from './service-verdict.ts';
 
@@ -18,6 +19,8 @@ export type DrillRow = {
   readonly service: DrilledService;
   /** The topics of the service, or its change since the previous drill. */
   readonly detail: string;
+  /** What the drill could not see of the service. */
+  readonly note: string | null;
   readonly verdict: ServiceVerdict;
   /** The verdict as it is shown. It is null while the drill can still change it. */
   readonly label: string | null;
@@ -55,8 +58,9 @@ export function buildDrillTable({ drill, previous }: ComparedDrill): DrillTable 
     const earlier = previous && before ? { drill: previous, service: before } : null;
     const cells = drill.kinds.map((kind) => buildCell({ drill, service }, kind, earlier));
     const detail = (before && describeChange(service, before, since, [drill, previous])) ?? describeTopics(service);
+    const note = drill.phase === 'over' && hasUnseenEffects(drill, service) ? 'other effects not seen' : null;
     const verdict = judgeService(drill, service);
-    return { service, detail, verdict, label: labelVerdict(drill, service, verdict), cells };
+    return { service, detail, note, verdict, label: labelVerdict(drill, service, verdict), cells };
   });
   // The rows of a running drill keep their places.
   if (drill.phase === 'over')

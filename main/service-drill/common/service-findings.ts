@@ -10,14 +10,16 @@ export type FindingKind =
   | 'lost'
   | 'withoutResult'
   | 'mayHaveLost'
-  | 'awaitedResult'
+  | 'repeatedEffects'
+  | 'wrongResults'
+  | 'commitsAhead'
   | 'rejected'
   | 'expired'
   | 'absence'
-  | 'surplus'
   | 'duplicated'
   | 'fetchedAgain'
   | 'killed'
+  | 'exitCode'
   | 'session'
   | 'wait'
   | 'exits';
@@ -35,22 +37,19 @@ export type ServiceFinding = {
 /** Every service repeats some inputs after a crash, and waits for its old session. */
 const isCrash = ({ failure }: Encounter): boolean => failure.kind === 'kill';
 
-const hasComparisonDoubt = ({ inputs }: DrilledService): boolean =>
-  inputs?.isCertain === false &&
-  inputs.failures.some(({ count, awaited, surplus = 0 }) => count + awaited + surplus > 0);
+export const acceptsMissing = ({ expect }: DrilledService): boolean => expect === 'at-most-once';
 
-/** Whether a service reads records whose results have not been compared with them. */
-export const lacksComparison = ({ readTopics, inputs }: DrilledService): boolean =>
-  readTopics.length > 0 && (inputs === null || inputs.uncomparedTopics !== undefined);
+/** Whether the drill cannot see the results of a service. */
+export const lacksComparison = ({ readTopics, evidence, obstacle }: DrilledService): boolean =>
+  obstacle !== undefined || (readTopics.length > 0 && evidence === undefined);
 
 /** A service that only writes has no inputs with which a comparison could remove the doubt about its sends. */
 export const hasUncheckableSends = (drill: ServiceDrill, service: DrilledService): boolean =>
   service.readTopics.length === 0 && listEncounters(drill, service).some(({ mayHaveExpired }) => mayHaveExpired);
 
-/** A rare filter or an aggregation can look like thin evidence of a loss, so the user's acceptance covers that too. */
+/** The user's acceptance covers only results that the drill cannot see. */
 export const isLeftUnchecked = (drill: ServiceDrill, service: DrilledService): boolean =>
-  drill.criteria.unchecked.includes(service.name) &&
-  (lacksComparison(service) || hasComparisonDoubt(service) || hasUncheckableSends(drill, service));
+  drill.criteria.unchecked.includes(service.name) && (lacksComparison(service) || hasUncheckableSends(drill, service));
 
 /** Returns the findings with the greatest weight first, and within a weight: losses, stalls, repeats and pauses. */
 export function listServiceFindings(
@@ -58,8 +57,11 @@ export function listServiceFindings(
   service: DrilledService,
   encounters: readonly Encounter[],
 ): ServiceFinding[] {
-  const { maxWaitMs, isStrict } = drill.criteria;
-  const isCompared = !isLeftUnchecked(drill, service) || service.inputs?.isCertain === true;
+  const { maxWaitMs } = drill.criteria;
+  const isStrict = drill.criteria.isStrict || service.expect === 'exactly-once';
+  const isCertain = service.inputs?.isCertain === true;
+  const mindsMissing =
+    !acceptsMissing(service) && (isCertain || service.doubt !== undefined || !isLeftUnchecked(drill, service));
   const areSendsAccepted = service.readTopics.length === 0 && isLeftUnchecked(drill, service);
   const isUnexplained = ({ hasEveryResult }: Encounter): boolean => !hasEveryResult;
   const find = (
@@ -73,31 +75,29 @@ export function listServiceFindings(
     );
     return own.length === 0 ? [] : [{ kind, weight, encounters: own }];
   };
-  const { lost, withoutResult } = sumFigures(encounters);
+  const { lost } = sumFigures(encounters);
   const { possibleRepeats } = sumFigures(encounters.filter((each) => !isCrash(each)));
   const tooLong = find('wait', 'fails', ({ waitedMs }) => waitedMs.least > (maxWaitMs ?? Infinity));
   const absences = find('absence', 'fails', ({ absence }) => absence !== null);
   const findings = [
     ...find('lost', 'fails', (each) => isPositive(lost) && mayBeAboveZero(each.lost)),
+    ...find('withoutResult', isCertain ? 'fails' : 'doubt', (each) => mindsMissing && isPositive(each.withoutResult)),
     ...find(
-      'withoutResult',
-      service.inputs?.isCertain ? 'fails' : 'doubt',
-      (each) => isCompared && isPositive(withoutResult) && mayBeAboveZero(each.withoutResult),
+      'repeatedEffects',
+      'fails',
+      (each) => each.repeatedEffects !== undefined && service.expect !== 'at-least-once',
     ),
+    ...find('wrongResults', 'fails', ({ hasWrongResults }) => hasWrongResults === true),
     ...find('mayHaveLost', 'doubt', (each) => !isPositive(lost) && mayBeAboveZero(each.lost)),
-    ...find(
-      'awaitedResult',
-      'doubt',
-      (each) => isCompared && !isPositive(withoutResult) && mayBeAboveZero(each.withoutResult),
-    ),
+    ...find('commitsAhead', 'doubt', (each) => each.committedAhead !== undefined && !acceptsMissing(service)),
     ...find('rejected', 'doubt', (each) => each.rejected !== undefined && isUnexplained(each)),
     ...find('expired', 'doubt', (each) => each.mayHaveExpired === true && isUnexplained(each) && !areSendsAccepted),
     ...absences,
-    ...find('surplus', 'doubt', ({ surplus }) => isCompared && surplus > 0),
     ...find(
       'duplicated',
       isStrict ? 'fails' : 'amber',
-      (each) => isPositive(each.duplicated) && (isStrict || !isCrash(each)),
+      // Kafka delivers at least once, so only the copies of a retry have a fix.
+      (each) => isPositive(each.duplicated) && (isStrict || !(isCrash(each) || each.hasRepeatedResults)),
     ),
     // Clients fetch a few records ahead, and discard them when a leader changes.
     ...find(
@@ -106,6 +106,7 @@ export function listServiceFindings(
       (each) => (possibleRepeats?.least ?? 0) > fewRecordsMax && isPositive(each.possibleRepeats) && !isCrash(each),
     ),
     ...find('killed', 'amber', ({ killedAfterMs }) => killedAfterMs !== undefined),
+    ...find('exitCode', 'amber', ({ exitCode }) => exitCode !== undefined),
     ...find('session', 'amber', (each) => each.session !== undefined && !isCrash(each)),
     ...(tooLong.length > 0 ? tooLong : find('wait', 'amber', ({ isPauseLong }) => isPauseLong === true)),
     ...find('exits', 'amber', ({ exitCount }) => absences.length === 0 && exitCount > 0),

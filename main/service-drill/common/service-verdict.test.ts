@@ -14,13 +14,12 @@ const withCriteria = (criteria: Partial<DrillCriteria>) => ({
   criteria: { names: [], maxWaitMs: null, isStrict: false, unchecked: [], ...criteria },
 });
 /** A service that reads and writes, with this outcome of its comparison in the network cut. */
-const relay = (inCut: object = {}, comparison: object = {}) => ({
+const relay = (inCut: object = {}, facts: Partial<ServiceSketch> = {}) => ({
   readTopics: ['orders'],
   writtenTopics: ['payments'],
+  evidence: 'byKey' as const,
   inputs: {
-    isCertain: false,
-    inputTopics: ['orders'],
-    outputTopics: ['payments'],
+    isCertain: facts.doubt === undefined,
     failures: [0, 1, 2, 3].map((failure) => ({
       failure,
       places: [],
@@ -28,12 +27,20 @@ const relay = (inCut: object = {}, comparison: object = {}) => ({
       awaited: 0,
       ...(failure === 2 && inCut),
     })),
-    ...comparison,
   },
+  ...facts,
 });
-const sink = { readTopics: ['payments'], writtenTopics: [] };
+const aggregation = { readTopics: ['orders'], writtenTopics: ['totals'] };
+const committingAhead = {
+  ...aggregation,
+  obstacle: 'noIds',
+  doubt: 'commitsAhead',
+  effects: { cut: { committedAhead: 50 } },
+} as const;
+const chargedTwice = { effects: { cut: { repeatedResults: exactly(3), repeatedEffects: { count: 3, places: [] } } } };
+const sink = { readTopics: ['payments'], writtenTopics: [], obstacle: 'noResults' } as const;
 const inCut = (effect: object) => ({ effects: { cut: effect } });
-const [certain, byCount, accepted] = [{ isCertain: true }, { isByCount: true }, { unchecked: ['shop'] }];
+const accepted = { unchecked: ['shop'] };
 const longPause = { waitedMs: between(41_400, 42_200), isPauseLong: true } as const;
 
 function readCut(drill: ServiceDrill, previous: ServiceDrill | null = null) {
@@ -58,32 +65,40 @@ test.each<[Omit<ServiceSketch, 'name'>, Partial<DrillCriteria>, ...string[]]>([
   [inCut({ duplicated: exactly(2) }), { isStrict: true }, 'failed', 'lost', '2 duplicated'],
   [inCut({ duplicated: upTo(2), fetchedAgain: exactly(6) }), { isStrict: true }, 'passed', 'unharmed', '6 fetched again'],
   [inCut({ ...longPause, fetchedAgain: exactly(272) }), { isStrict: true }, 'passed', 'degraded', '272 fetched again, paused 42 s'],
-  [{ repeatedResults: [0, 0, 0, 0], ...inCut({ fetchedAgain: exactly(272) }) }, {}, 'passed', 'unharmed', 'Unharmed'],
-  [{ repeatedResults: [0, 0, 78, 0] }, {}, 'passed', 'degraded', 'At least 78 duplicated'],
-  [{ repeatedResults: [0, 0, 78, 0], hasCheck: true }, {}, 'passed', 'degraded', 'At least 78 duplicated'],
-  [{ repeatedResults: [0, 0, 78, 0] }, { isStrict: true }, 'failed', 'lost', 'At least 78 duplicated'],
+  [inCut({ repeatedResults: exactly(0), fetchedAgain: exactly(272) }), {}, 'passed', 'unharmed', 'Unharmed'],
+  [inCut({ repeatedResults: exactly(78) }), {}, 'passed', 'unharmed', '78 duplicated'],
+  [inCut({ repeatedResults: exactly(78) }), { isStrict: true }, 'failed', 'lost', '78 duplicated'],
+  [{ expect: 'exactly-once', ...inCut({ repeatedResults: exactly(78) }) }, {}, 'failed', 'lost', '78 duplicated'],
+  [{ ...relay(), ...chargedTwice }, accepted, 'failed', 'lost', '3 handled twice'],
+  [{ ...relay({}, { expect: 'at-least-once' }), ...chargedTwice }, {}, 'passed', 'unharmed', '3 duplicated'],
+  [inCut({ exitCode: 1 }), {}, 'passed', 'degraded', 'Exit code 1'],
   [inCut({ exitCount: 1 }), {}, 'passed', 'degraded', 'Exited once'],
   [inCut({ exitCount: 1, absence: 'ended' }), {}, 'failed', 'lost', 'Exited, did not come back'],
   [inCut({ absence: 'reads', abandonedPartitions: ['entries-0'] }), {}, 'failed', 'lost', 'Stopped reading entries-0, did not come back'],
   [{ metKinds: [], effects: { restart: { absence: 'ended' } } }, {}, 'failed', 'muted', 'Not tested, it had exited'],
 
   [relay(), {}, 'passed', 'unharmed', 'Unharmed'],
-  [relay({ count: 7 }, certain), {}, 'failed', 'lost', '7 without a result'],
-  [relay({ count: 7 }, certain), accepted, 'failed', 'lost', '7 without a result'],
-  [relay({ count: 10, awaited: 6 }, certain), {}, 'failed', 'lost', 'At least 10 without a result'],
-  [relay({ count: 1 }), {}, 'undecided', 'undecided', '1 without a result'],
-  [relay({ count: 1 }), accepted, 'passed', 'unchecked', 'Not checked'],
-  [relay({ awaited: 6 }), {}, 'undecided', 'undecided', '6 without a result so far'],
-  [relay({}, byCount), {}, 'passed', 'unharmed', 'Unharmed'],
-  [{ ...relay({ repeated: 13, hasFurtherResults: true }, byCount), ...inCut({ fetchedAgain: exactly(91) }) }, {}, 'passed', 'degraded', 'At least 13 duplicated'],
-  [relay({ count: 8 }, byCount), {}, 'undecided', 'undecided', '8 results too few'],
-  [relay({ surplus: 3, hasFurtherResults: true }, byCount), {}, 'undecided', 'undecided', '3 results too many'],
-  [relay({}, { uncomparedTopics: ['refunds'] }), {}, 'undecided', 'unchecked', 'Not checked'],
+  [relay({ count: 7 }), {}, 'failed', 'lost', '7 without a result'],
+  [relay({ count: 7 }), accepted, 'failed', 'lost', '7 without a result'],
+  [relay({ count: 7 }, { expect: 'at-most-once' }), {}, 'passed', 'unharmed', '7 without a result'],
+  [relay({ count: 10, awaited: null }), {}, 'failed', 'lost', 'At least 10 without a result'],
+  [relay({ count: 1 }, { doubt: 'once' }), {}, 'undecided', 'undecided', '1 without a result'],
+  [relay({ count: 1 }, { doubt: 'once' }), accepted, 'undecided', 'undecided', '1 without a result'],
+  [relay({ count: 9 }, { doubt: 'late' }), accepted, 'undecided', 'undecided', '9 without a result'],
+  [relay({ count: 9 }, { doubt: 'late', expect: 'at-most-once' }), {}, 'passed', 'unharmed', '9 without a result'],
+  [relay({}, { doubt: 'behind' }), accepted, 'undecided', 'unharmed', 'Unharmed'],
+  [relay({}, { obstacle: 'noIds' }), {}, 'undecided', 'unchecked', 'Not checked'],
+  [{ ...aggregation, evidence: 'byHold' }, {}, 'passed', 'unharmed', 'Unharmed'],
+  [committingAhead, {}, 'undecided', 'undecided', '50 committed ahead'],
+  [committingAhead, accepted, 'undecided', 'undecided', '50 committed ahead'],
+  [{ ...aggregation, evidence: 'byVerify', ...inCut({ hasWrongResults: true }) }, accepted, 'failed', 'lost', 'Verify failed'],
+  [{ obstacle: 'writer' }, {}, 'undecided', 'unharmed', 'Unharmed'],
+  [{ obstacle: 'writer' }, accepted, 'passed', 'unharmed', 'Unharmed'],
 
   [inCut({ rejected: upTo(16) }), {}, 'undecided', 'undecided', 'Up to 16 writes rejected'],
   [inCut({ mayHaveExpired: true }), {}, 'undecided', 'undecided', 'Sends may have expired'],
   [{ ...relay(), ...inCut({ rejected: upTo(16), mayHaveExpired: true }) }, {}, 'passed', 'unharmed', 'Unharmed'],
-  [{ ...relay({ hasFurtherResults: true }, byCount), ...inCut({ mayHaveExpired: true }) }, {}, 'undecided', 'undecided', 'Sends may have expired'],
+  [{ ...aggregation, evidence: 'byHold', ...inCut({ rejected: upTo(16) }) }, {}, 'undecided', 'undecided', 'Up to 16 writes rejected'],
 
   [{ ...sink, ...inCut({ waitedMs: exactly(2000) }) }, {}, 'undecided', 'unchecked', 'Not checked, paused 2 s'],
   [sink, accepted, 'passed', 'unchecked', 'Not checked'],
@@ -118,6 +133,7 @@ test('a drill passes only if a service passed, none is undecided, every named on
     buildDrill([busy, idle], withCriteria({ names: ['shop', 'audit'] })),
     buildDrill([busy, { name: 'rare', metKinds: [] }]),
     buildDrill([busy, { name: 'notifier', ...sink }]),
+    buildDrill([busy, { ...idle, presence: 'absent', isInCrashLoop: true }]),
     buildDrill([busy], { phase: 'recovering' }),
     buildDrill([busy], { repetition: { drillId: 'services.1', failures: [] } }),
     interruptDrill(buildDrill([busy]), 'The drill was stopped.'),
@@ -129,16 +145,22 @@ test('a drill passes only if a service passed, none is undecided, every named on
   }
 });
 
-test('a pass states what was left unchecked or only counted, and the command for CI keeps the acceptance', () => {
+test('a pass states what was left unchecked or not seen, and the command for CI keeps the acceptance', () => {
   const services = [
     { name: 'shop', ...sink },
-    { name: 'billing', ...relay({}, byCount) },
+    { name: 'billing', ...relay({}, { reorderedCount: 2 }), ...inCut({ fetchedAgain: exactly(4) }) },
   ];
   const drill = buildDrill(services, withCriteria(accepted));
   const { verdict, summary } = summarizeDrill(drill);
   expect(verdict).toBe('passed');
   expect(summary).not.toContain('survived');
-  expect(summary).toContain('The results of shop were left unchecked. The results of billing were compared by count.');
+  expect(summary).toContain(
+    'The results of shop were left unchecked. Inputs were delivered again to billing, and without a check, effects outside Kafka were not seen. 2 results of billing arrived out of order within a key.',
+  );
+  expect(buildDrillTable({ drill, previous: null }).rows.map(({ note }) => note)).toEqual([
+    'other effects not seen',
+    null,
+  ]);
   expect(formatCiCommand(drill, null, [])).toContain('--service billing --unchecked shop');
 });
 
@@ -221,7 +243,7 @@ test('an improvement is green only with evidence against the earlier loss', () =
     inCut({ rejected: upTo(1) }),
   ])
     expect(readNext(sketch)[0]).not.toBe('improved');
-  const dropping = buildDrill([{ name: 'shop', ...relay({ count: 7 }, certain) }]);
+  const dropping = buildDrill([{ name: 'shop', ...relay({ count: 7 }) }]);
   expect(readCut(buildDrill([{ name: 'shop', ...relay() }]), dropping)[2]).toBe('No result missing, was 7');
   expect(readCut(buildDrill([{ name: 'shop' }]), dropping)[1]).toBe('unharmed');
 });
@@ -239,15 +261,17 @@ test('a repetition has the failures of the red and undecided cells, and leaves o
   expect(planRepetition(buildDrill([{ name: 'notifier', ...sink }]))).toBeNull();
 });
 
-test('a repetition leads with a service that shows signs of harm, whose step addresses its sends', () => {
-  const billing = { name: 'billing', ...relay({ count: 21 }, byCount), ...inCut({ mayHaveExpired: true }) };
+test('a repetition leads with a service that shows signs of harm, which cannot be left unchecked', () => {
+  const billing = { name: 'billing', ...relay({ count: 21 }, { doubt: 'once' }), ...inCut({ rejected: upTo(21) }) };
   const drill = buildDrill([{ name: 'orders' }, billing], { repetition: { drillId: 'services.1', failures: [] } });
   expect(describeDrill(drill).title).toBe('billing is undecided after the 4 repeated failures.');
   expect(buildDrillTable({ drill, previous: null }).rows.map(({ label }) => label)).toEqual([
     'Undecided',
     'Partly tested',
   ]);
-  expect(listDrillChanges(drill)).toMatchObject([{ advice: expect.stringContaining('keep trying'), unchecking: null }]);
+  expect(listDrillChanges(drill)).toMatchObject([
+    { advice: expect.stringContaining('did not recur'), unchecking: null },
+  ]);
 });
 
 test('the changes begin with certain harm, share a cause, and leave out an ordinary pause', () => {
@@ -256,7 +280,7 @@ test('the changes begin with certain harm, share a cause, and leave out an ordin
     { name: 'fraud', effects: { crash: { ...longPause, hasLostCoordinator: true } } },
     { name: 'mailer', ...sink, ...inCut({ fetchedAgain: exactly(272) }) },
     { name: 'notifier', ...sink },
-    { name: 'payments', ...relay({ count: 7 }, certain) },
+    { name: 'payments', ...relay({ count: 7, places: [{ topic: 'orders', partition: 0, offset: 5 }] }) },
   ]);
   const changes = listDrillChanges(drill);
   expect(changes.map((each) => [each.tone, nameServices(each)])).toEqual([

@@ -6,11 +6,12 @@ import {
   type DrilledFailure,
   type DrilledService,
   type FailureKind,
+  type KillAim,
   type PlannedFailure,
   type ServiceDrill,
 } from '../../contract/service-drill.ts';
 import { listEncounters } from './figures.ts';
-import { isLeftUnchecked, lacksComparison, listServiceFindings } from './service-findings.ts';
+import { acceptsMissing, isLeftUnchecked, lacksComparison, listServiceFindings } from './service-findings.ts';
 
 export type ServiceVerdict = 'passed' | 'failed' | 'undecided' | 'notTested';
 export type ServiceDrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
@@ -20,21 +21,21 @@ export type ServiceDrillVerdict = Exclude<ServiceVerdict, 'notTested'>;
  * - `unidentified`: it runs in a container, and may be one of the clients without a known process
  * - `ended`: the service ended after the first failure had begun, for an unknown reason
  * - `unfinished`: the drill did not run to its end
- * - `unobservable`: it reads without a group, and writes nothing
  * - `sharedId`: it may be several programs
  * - `half`: it may be the writing half of a program whose reading half is another row
  * - `unmet`: it did not meet some kind of failure
- * - `notChecked`: its results could not be compared with its inputs
+ * - `inDoubt`: its results have a doubt that leaving it unchecked does not remove
+ * - `notChecked`: the drill cannot see its results
  * - `partial`: the drill repeated only a part of another
  */
 export type MissingEvidence =
   | 'unidentified'
   | 'ended'
   | 'unfinished'
-  | 'unobservable'
   | 'sharedId'
   | 'half'
   | 'unmet'
+  | 'inDoubt'
   | 'notChecked'
   | 'partial';
 
@@ -58,9 +59,11 @@ export const isAimedAt = (failure: PlannedFailure, { name }: DrilledService): bo
 const findVariant = (failure: PlannedFailure) => (isRestart(failure) ? failure.aim : failure.brokerIds[0]);
 
 /** Returns the moments at which a whole drill kills a service. */
-function listAims({ readTopics, writtenTopics }: DrilledService) {
-  return [...(writtenTopics.length > 0 ? ['writes'] : []), ...(readTopics.length > 0 ? ['commit'] : [])];
-}
+export const listAims = ({ readTopics, writtenTopics, dropsCommit }: DrilledService): KillAim[] => [
+  ...(writtenTopics.length > 0 ? (['writes'] as const) : []),
+  ...(readTopics.length > 0 ? (['commit'] as const) : []),
+  ...(dropsCommit ? (['uncommitted'] as const) : []),
+];
 
 /** In a repetition, a service must meet the failures that are repeated because of it. */
 export function hasMet(drill: ServiceDrill, service: DrilledService, kind: FailureKind): boolean {
@@ -93,6 +96,18 @@ export function listPossibleHalves(drill: ServiceDrill, service: DrilledService)
   );
 }
 
+const hasResultDoubt = (service: DrilledService): boolean =>
+  service.doubt === 'behind' ||
+  service.doubt === 'verifyFails' ||
+  (service.doubt !== undefined && !acceptsMissing(service));
+
+/** Only a kill raises the question of what a writer had accepted. A service that may miss inputs needs a check only for repeats. */
+function needsCheck(drill: ServiceDrill, service: DrilledService, kind: FailureKind = 'kill'): boolean {
+  if (service.obstacle === 'writer' && kind !== 'kill') return false;
+  if (acceptsMissing(service) && service.hasCheck !== true) return false;
+  return lacksComparison(service) && !isLeftUnchecked(drill, service);
+}
+
 /** Returns the first thing that keeps a tested service from passing all failures, or those of one kind. */
 export function findMissingEvidence(drill: ServiceDrill, service: DrilledService, kind?: FailureKind) {
   const isUnmet = listUnmetKinds(drill, service).some((each) => each === (kind ?? each));
@@ -101,11 +116,11 @@ export function findMissingEvidence(drill: ServiceDrill, service: DrilledService
     ['unidentified', isUnidentified(drill, service)],
     ['ended', hasEndedInDrill(service) && (isWhole || isUnmet)],
     ['unfinished', isWhole && (drill.phase !== 'over' || drill.problem !== null)],
-    ['unobservable', service.isUnobservable],
     ['sharedId', service.knownOnlyBy === 'defaultId'],
     ['half', listPossibleHalves(drill, service).length > 0],
     ['unmet', isUnmet],
-    ['notChecked', lacksComparison(service) && !isLeftUnchecked(drill, service)],
+    ['inDoubt', isWhole && hasResultDoubt(service)],
+    ['notChecked', needsCheck(drill, service, kind)],
     ['partial', isWhole && drill.repetition !== undefined],
   ];
   return conditions.find(([, applies]) => applies)?.[0] ?? null;
@@ -127,7 +142,8 @@ export function judgeDrill(drill: ServiceDrill): ServiceDrillVerdict {
   const verdicts = drill.services.map((service) => judgeService(drill, service));
   if (verdicts.includes('failed') || countUnattributedLost(drill) > 0) return 'failed';
   const lacksNamed = drill.criteria.names.length > 0 && verdicts.includes('notTested');
-  return verdicts.includes('passed') && !verdicts.includes('undecided') && !lacksNamed ? 'passed' : 'undecided';
+  const isComplete = !lacksNamed && !drill.services.some(({ isInCrashLoop }) => isInCrashLoop);
+  return verdicts.includes('passed') && !verdicts.includes('undecided') && isComplete ? 'passed' : 'undecided';
 }
 
 /** Returns a drill as it stands if it can never continue. */

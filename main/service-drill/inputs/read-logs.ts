@@ -7,33 +7,38 @@ import { listOffsets, type TopicPartition } from '../../cluster/client/partition
 import { trackTransactions } from '../../cluster/client/transactions.ts';
 import { ClusterError, requireOk } from '../../cluster/cluster-error.ts';
 import { buildOffsetFetchRequest, extractCommittedOffsets } from '../../cluster/groups/committed-offsets.ts';
+import { partitionName } from '../../core/ids.ts';
 import { listOffsetsSpecialTimestamps } from '../../wire/protocol/messages/list-offsets.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { iterateBatches } from '../../wire/records/record-batch.ts';
-import { RecordCursor } from '../../wire/records/record.ts';
+import { RecordCursor, type StoredRecord } from '../../wire/records/record.ts';
 
 export type LogRange = TopicPartition & { readonly from: number; readonly until: number };
 
 const fetchBytesMax = 256 * 1024;
 
-export const partitionName = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
+export const nameRange = ({ topic, partition }: TopicPartition): string => partitionName(topic, partition);
 
-/** Lists the start and the high watermark of each partition. The client's metadata must be fresh. */
-export async function listLogRanges(client: ClusterClient, topics: readonly string[]): Promise<readonly LogRange[]> {
+/** Lists the start and the high watermark of each partition, or its last stable offset. The client's metadata must be fresh. */
+export async function listLogRanges(
+  client: ClusterClient,
+  topics: readonly string[],
+  isolationLevel: 0 | 1 = 0,
+): Promise<readonly LogRange[]> {
   const partitions = topics.flatMap((topic) =>
     (client.topic(topic)?.partitions ?? []).map((_, partition) => ({ topic, partition })),
   );
   const list = async (timestamp: number): Promise<ReadonlyMap<string, number>> => {
-    const listed = await listOffsets(client, partitions, { timestamp });
+    const listed = await listOffsets(client, partitions, { timestamp, isolationLevel });
     for (const { errorCode } of listed) requireOk(errorCode);
-    return new Map(listed.map((each) => [partitionName(each), each.offset]));
+    return new Map(listed.map((each) => [nameRange(each), each.offset]));
   };
   const starts = await list(listOffsetsSpecialTimestamps.earliest);
   const ends = await list(listOffsetsSpecialTimestamps.latest);
   return partitions.map((each) => ({
     ...each,
-    from: starts.get(partitionName(each)) ?? 0,
-    until: ends.get(partitionName(each)) ?? 0,
+    from: starts.get(nameRange(each)) ?? 0,
+    until: ends.get(nameRange(each)) ?? 0,
   }));
 }
 
@@ -48,7 +53,7 @@ export async function readCommits(client: ClusterClient, groupIds: readonly stri
     const { errorCode, offsets } = extractCommittedOffsets(response.groups[0] ?? response, nameOf);
     requireOk(errorCode);
     for (const each of offsets) {
-      const name = partitionName(each);
+      const name = nameRange(each);
       commits.set(name, Math.min(each.committedOffset, commits.get(name) ?? Infinity));
     }
   }
@@ -91,19 +96,39 @@ export async function visitRecords(
   return isComplete;
 }
 
-/** Counts the records of a range that a `read_committed` consumer can receive, and stops at `countMax`. */
-export async function countReadableRecords(client: ClusterClient, range: LogRange, countMax: number): Promise<number> {
-  const controller = new AbortController();
-  let count = 0;
-  await client.refresh([range.topic]);
-  try {
-    await visitRecords(client, range, controller.signal, (_, isOpen) => {
-      // Nothing after the first record of an open transaction can be read.
-      if (isOpen || count >= countMax) controller.abort();
-      if (!controller.signal.aborted) count += 1;
-    });
-  } catch (error) {
-    if (!controller.signal.aborted) throw error;
+export async function readRecords(
+  client: ClusterClient,
+  range: LogRange,
+  signal: AbortSignal,
+): Promise<StoredRecord[]> {
+  const records: StoredRecord[] = [];
+  await visitRecords(client, range, signal, (record) => void records.push(record.toRecord()));
+  return records;
+}
+
+/**
+ * Returns the offset after the last record of each partition that a `read_committed` consumer can receive. `earlier` has
+ * the results of the previous call, below which no log needs to be read.
+ */
+export async function findReadableEnds(
+  client: ClusterClient,
+  topics: readonly string[],
+  earlier: Readonly<Record<string, number>>,
+  signal: AbortSignal,
+): Promise<Record<string, number>> {
+  await client.refresh(topics);
+  const ends: Record<string, number> = {};
+  for (const log of await listLogRanges(client, topics, 1)) {
+    const known = Math.min(earlier[nameRange(log)] ?? 0, log.until);
+    const floor = Math.max(log.from, known);
+    let end = known;
+    // A log almost always ends with a readable record, so the search begins there, and reaches further back each time.
+    for (let [until, length] = [log.until, 1]; until > floor && end === known; length *= 8) {
+      const from = Math.max(floor, until - length);
+      await visitRecords(client, { ...log, from, until }, signal, ({ offset }) => void (end = offset + 1));
+      until = from;
+    }
+    ends[nameRange(log)] = end;
   }
-  return count;
+  return ends;
 }

@@ -1,19 +1,17 @@
 // Follows one instance from its stop until it works again, and measures its pause. No clock is read.
 
-import type { GroupPartitionView } from '../../contract/views.ts';
+import type { ClusterView, GroupView } from '../../contract/views.ts';
 import { withEstimate, type Wait } from '../../contract/waits.ts';
 import { partitionName } from '../../core/ids.ts';
 import { atLeast, between } from '../../core/interval.ts';
 import type { ServiceControl } from '../service-drill-environment.ts';
-import type { WatchedGroup, WatchedService } from '../watched-service.ts';
+import { viewLagMs } from '../promises/comes-back.ts';
+import type { WatchedService } from '../watched-service.ts';
 
-/** A view shows progress up to this much later than it was made. */
-const viewLagMs = 1500;
-
-type OwnPartition = { readonly group: WatchedGroup; readonly name: string };
 export type Downtime = { readonly askedMs: number; readonly exitedMs: number; readonly startedMs: number };
 
-const nameOf = ({ topic, partition }: GroupPartitionView): string => partitionName(topic, partition);
+const nameOf = ({ topic, partition }: { readonly topic: string; readonly partition: number }): string =>
+  partitionName(topic, partition);
 
 export class InstanceReturn {
   readonly #service: WatchedService;
@@ -21,9 +19,10 @@ export class InstanceReturn {
   readonly #hasConnected: () => boolean;
   /** Whether other instances of the service keep running. */
   readonly #hasPeers: boolean;
-  readonly #joinedGroups: readonly WatchedGroup[];
+  /** It may come back under other group ids, so only their number is compared. */
+  readonly #groupCount: number;
   /** The partitions that it was reading. */
-  readonly #partitions: readonly OwnPartition[];
+  readonly partitionNames: readonly string[];
   #logEndSum: number | null = null;
   #waitingSinceMs = Infinity;
   #connectedMs = Infinity;
@@ -36,30 +35,25 @@ export class InstanceReturn {
     this.#hasPeers = hasPeers;
     this.#isMember = (memberId) => memberId !== null && instances.findMember(service.name, instance, memberId) !== null;
     this.#hasConnected = () => instances.hasConnected(service.name, instance);
-    const groups = [...service.groups.values()];
-    this.#joinedGroups = groups.filter((group) => this.#isIn(group));
-    const read = groups.flatMap((group) =>
-      group.view.partitions
-        .filter((each) => group.reads.partitions.has(nameOf(each)))
-        .map((each) => ({ group, name: nameOf(each), isOwn: this.#isMember(each.memberId) })),
-    );
-    this.#partitions = read.some(({ isOwn }) => isOwn) ? read.filter(({ isOwn }) => isOwn) : read;
-  }
-
-  /** The current views of the partitions that it was reading. */
-  get partitions(): GroupPartitionView[] {
-    return this.#partitions.flatMap(({ group, name }) => group.view.partitions.filter((each) => nameOf(each) === name));
+    const groups = this.#listGroups();
+    this.#groupCount = groups.length;
+    const read = [...service.reads.partitions.keys()];
+    const assigned = groups.flatMap(({ partitions }) => partitions.filter((each) => this.#isMember(each.memberId)));
+    const own = read.filter((name) => assigned.some((each) => nameOf(each) === name));
+    this.partitionNames = own.length > 0 ? own : read;
   }
 
   /** Call this for each poll after the new start. Returns true once the instance has rejoined, and the service works. */
-  observe({ exitedMs }: Downtime, nowMs: number): boolean {
+  observe({ exitedMs }: Downtime, view: ClusterView, nowMs: number): boolean {
     if (this.#hasConnected()) this.#connectedMs = Math.min(this.#connectedMs, nowMs);
-    const logEndSum = this.partitions.reduce((sum, { logEndOffset }) => sum + (logEndOffset ?? 0), 0);
+    const logEndSum = view.partitions
+      .filter((each) => this.partitionNames.includes(nameOf(each)))
+      .reduce((sum, { logEndOffset }) => sum + (logEndOffset ?? 0), 0);
     this.#logEndSum ??= logEndSum;
     if (logEndSum > this.#logEndSum) this.#waitingSinceMs = Math.min(this.#waitingSinceMs, nowMs);
     const sinceMs = Math.max(exitedMs + viewLagMs, this.#hasPeers ? 0 : this.#connectedMs);
     if (this.#lastProgressMs >= sinceMs) this.#progressMs = Math.min(this.#progressMs, nowMs);
-    const hasJoined = this.#joinedGroups.every((group) => this.#isIn(group) && group.view.state === 'Stable');
+    const hasJoined = this.#listGroups().filter(({ state }) => state === 'Stable').length >= this.#groupCount;
     if (hasJoined && this.#connectedMs < Infinity) this.#joinedMs = Math.min(this.#joinedMs, nowMs);
     const settledMs = this.#joinedMs + (this.#hasPeers ? viewLagMs : 0);
     return this.#progressMs < Infinity && this.#lastProgressMs >= settledMs;
@@ -73,7 +67,7 @@ export class InstanceReturn {
   /** The drill's own work between the exit and the new start is left out. */
   measurePause({ askedMs, exitedMs, startedMs }: Downtime): Wait {
     if (this.#progressMs === Infinity) return atLeast(0);
-    const isReader = this.#partitions.length > 0;
+    const isReader = this.partitionNames.length > 0;
     const certainMs = isReader
       ? this.#progressMs - this.#waitingSinceMs
       : this.#hasPeers
@@ -86,11 +80,13 @@ export class InstanceReturn {
   }
 
   get #lastProgressMs(): number {
-    if (this.#partitions.length === 0) return this.#service.writes.lastMs;
-    return Math.max(...this.#partitions.map(({ group, name }) => group.reads.lastMsIn(name)));
+    if (this.partitionNames.length === 0) return this.#service.writes.lastMs;
+    return Math.max(...this.partitionNames.map((name) => this.#service.reads.lastMsIn(name)));
   }
 
-  #isIn({ view }: WatchedGroup): boolean {
-    return view.members.some(({ memberId }) => this.#isMember(memberId));
+  #listGroups(): GroupView[] {
+    return [...this.#service.groups.values()].filter(({ members }) =>
+      members.some((each) => this.#isMember(each.memberId)),
+    );
   }
 }

@@ -2,20 +2,20 @@
 
 import {
   isRestart,
-  toPlannedFailure,
   type DrilledFailure,
   type DrilledService,
   type PlannedFailure,
   type Restart,
   type ServiceDrill,
 } from '../../contract/service-drill.ts';
+import { listAims } from '../common/service-verdict.ts';
 
 type Flow = Pick<DrilledService, 'name' | 'readTopics' | 'writtenTopics'>;
 
 /** More services than this would overload a laptop with their starts, and the brokers with holds. */
 const simultaneousMax = 10;
-/** A restart that did not meet a service, or that found missing results, is tried this often at most. */
-const triesMax = { unmet: 2, harmful: 4 };
+/** A restart that did not meet a service is tried this often at most. */
+const triesMax = 2;
 
 /** Returns the names of the services whose inputs depend on this one, directly or through others. */
 function listFed(source: Flow, all: readonly Flow[]): ReadonlySet<string> {
@@ -45,10 +45,11 @@ export function groupIndependent<Service extends Flow>(
   return groups;
 }
 
-const rounds: readonly (Omit<Restart, 'serviceNames'> & { readonly applies: (service: Flow) => boolean })[] = [
-  { kind: 'deploy', applies: () => true },
-  { kind: 'kill', aim: 'writes', applies: ({ writtenTopics }) => writtenTopics.length > 0 },
-  { kind: 'kill', aim: 'commit', applies: ({ readTopics }) => readTopics.length > 0 },
+const rounds: readonly Omit<Restart, 'serviceNames'>[] = [
+  { kind: 'deploy' },
+  { kind: 'kill', aim: 'writes' },
+  { kind: 'kill', aim: 'commit' },
+  { kind: 'kill', aim: 'uncommitted' },
 ];
 
 const isRound = (failure: PlannedFailure, { kind, aim }: Omit<Restart, 'serviceNames'>): boolean =>
@@ -56,45 +57,22 @@ const isRound = (failure: PlannedFailure, { kind, aim }: Omit<Restart, 'serviceN
 
 /** Returns the restarts that are still needed. `all` includes the services that the drill does not judge. */
 export function planRestarts(drill: ServiceDrill, running: readonly DrilledService[], all: readonly Flow[]): Restart[] {
-  const targets = running.filter(
-    ({ name, isUnobservable }) => drill.criteria.restarted?.includes(name) && !isUnobservable,
-  );
+  const targets = running.filter(({ name }) => drill.criteria.restarted?.includes(name));
   const listEffects = ({ id }: DrilledService, failures: readonly DrilledFailure[]) =>
     failures.flatMap(({ state, effects }) =>
       state === 'finished' ? effects.filter((each) => each.serviceId === id) : [],
     );
   return rounds
     .filter(({ kind }) => drill.kinds.includes(kind))
-    .flatMap(({ applies, ...round }) => {
+    .flatMap((round) => {
       const earlier = drill.failures.filter((each) => isRound(each, round));
       const needed = targets.filter((service) => {
         const tries = listEffects(service, earlier);
         // A restart would bring back a service that has stopped working, which has already failed.
         const hasStopped = listEffects(service, drill.failures).some(({ absence }) => absence !== null);
-        return applies(service) && !hasStopped && tries.length < triesMax.unmet && tries.every(({ wasMet }) => !wasMet);
+        const applies = round.aim === undefined || listAims(service).includes(round.aim);
+        return applies && !hasStopped && tries.length < triesMax && tries.every(({ wasMet }) => !wasMet);
       });
       return groupIndependent(needed, all).map((group) => ({ ...round, serviceNames: group.map(({ name }) => name) }));
     });
-}
-
-/**
- * Returns a restart to repeat, because the last committed inputs of a service have no result in only that one. The same
- * outcome again is certain.
- */
-export function planRepeatedRestart(drill: ServiceDrill, checked: readonly DrilledService[]): PlannedFailure[] {
-  const suspects = checked.flatMap(({ name, inputs }) => {
-    const [first, second] = inputs?.failures.filter(({ isAtExit }) => isAtExit) ?? [];
-    const failure = first && drill.failures[first.failure];
-    if (failure === undefined || second !== undefined || !isRestart(failure)) return [];
-    const tries = drill.failures.filter(
-      (each) => isRestart(each) && isRound(each, failure) && each.serviceNames.includes(name),
-    );
-    return tries.length < triesMax.harmful ? { name, failure } : [];
-  });
-  return [...Map.groupBy(suspects, ({ failure }) => failure)].map(([failure, own]) =>
-    toPlannedFailure(
-      failure,
-      own.map(({ name }) => name),
-    ),
-  );
 }

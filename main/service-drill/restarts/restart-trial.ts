@@ -4,11 +4,9 @@ import type { DrilledFailure, Restart } from '../../contract/service-drill.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { ServiceDrillEnvironment } from '../service-drill-environment.ts';
 import type { Attempt } from '../failure-runner.ts';
-import type { ServiceExit } from '../inputs/judge-inputs.ts';
-import { ServiceExposure } from '../service-exposure.ts';
 import { FailureTrial, type Measurements } from '../failure-trial.ts';
 import type { WatchedService } from '../watched-service.ts';
-import { ServiceRestart } from './service-restart.ts';
+import { ServiceRestart, type RestartWitness } from './service-restart.ts';
 
 export class RestartTrial extends FailureTrial {
   readonly planned: Restart;
@@ -16,7 +14,7 @@ export class RestartTrial extends FailureTrial {
   readonly repaired: Promise<void>;
   readonly isCounted = true;
   readonly isFinal = true;
-  protected readonly judged: readonly ServiceExposure[];
+  readonly judged: readonly WatchedService[];
   protected readonly runIds = [];
   readonly #restarts: readonly ServiceRestart[];
 
@@ -25,16 +23,17 @@ export class RestartTrial extends FailureTrial {
     environment: ServiceDrillEnvironment,
     planned: Restart,
     services: readonly WatchedService[],
+    witness: RestartWitness,
     signal: AbortSignal,
   ) {
     super(environment, signal);
     const targets = services.filter(({ name }) => planned.serviceNames.includes(name));
     this.planned = planned;
     this.attempt = { link: null, startMs: this.nowMs, endMs: Infinity, problem: null };
-    this.judged = targets.map((each) => new ServiceExposure(each, [], environment.view(), this.nowMs));
+    this.judged = targets;
     this.#restarts = targets.flatMap((service) => {
       const handle = environment.services.find(service.name);
-      return handle === undefined ? [] : new ServiceRestart(environment, service, handle, this.signal);
+      return handle === undefined ? [] : new ServiceRestart(environment, service, handle, witness, this.signal);
     });
     for (const service of targets) service.isBeingRestarted = true;
     const noteProblem = (error: unknown): void => void (this.attempt.problem ??= errorMessage(error));
@@ -52,17 +51,13 @@ export class RestartTrial extends FailureTrial {
       .some(({ kind, brokerId }) => kind !== 'unresponsive' && brokerId !== null);
   }
 
-  covers(service: WatchedService): boolean {
-    return this.#restarts.some((each) => each.service === service);
-  }
-
-  listExits(service: WatchedService): readonly ServiceExit[] {
-    return this.#restarts.find((each) => each.service === service)?.exits ?? [];
+  override hasLost(service: WatchedService): boolean {
+    return this.#restarts.some((each) => each.service === service && each.observations.absence !== null);
   }
 
   override end(state: Exclude<DrilledFailure['state'], 'running'>): void {
     super.end(state);
-    for (const { service } of this.judged) service.isBeingRestarted = false;
+    for (const service of this.judged) service.isBeingRestarted = false;
     for (const each of this.#restarts) each.conclude();
   }
 

@@ -1,18 +1,19 @@
 // Takes one service through a deploy or a crash, and notes what it did. Whatever happens, it leaves no hold behind, and
 // starts every instance again that it has stopped.
 
+import { isCleanStop } from '../../contract/declared-services.ts';
 import type { LeftoverSession, Restart, ServiceEffect } from '../../contract/service-drill.ts';
 import type { Wait } from '../../contract/waits.ts';
 import { partitionName } from '../../core/ids.ts';
-import { atLeast, between, none, sumIntervals, type Interval } from '../../core/interval.ts';
-import { BrokerFaultSet } from '../../drills/program-under-test/faults/broker-fault-set.ts';
+import { atLeast, none } from '../../core/interval.ts';
 import { pause } from '../../runtime/pause.ts';
+import type { ProgramExit } from '../../runtime/programs.ts';
 import { findLongestWait } from '../common/figures.ts';
 import type { InstanceEnding, ServiceDrillEnvironment, ServiceHandle } from '../service-drill-environment.ts';
-import type { ServiceExit } from '../inputs/judge-inputs.ts';
-import { listLogRanges, readCommits } from '../inputs/read-logs.ts';
+import type { HistoryRecorder } from '../history-recorder.ts';
+import { readCommits } from '../inputs/read-logs.ts';
 import type { WatchedService } from '../watched-service.ts';
-import { aimKill } from './aim-kill.ts';
+import { KillAimer } from './aim-kill.ts';
 import { InstanceReturn, type Downtime } from './instance-return.ts';
 import { endLeftoverSessions } from './leftover-sessions.ts';
 
@@ -25,21 +26,26 @@ const returnMsMax = 90_000;
 const idleMsMax = 15_000;
 /** A connected instance that leaves records waiting for this long is held up by something. */
 const longDelayMs = 15_000;
-const countedRecordsMax = 100_000;
+
+export type RestartWitness = {
+  readonly recorder: HistoryRecorder;
+  /** Whether the results of a service repeat the ids of its inputs, or of the records that it has accepted. */
+  readonly hasIds: (service: WatchedService) => boolean;
+};
 
 export class ServiceRestart {
   readonly service: WatchedService;
-  readonly exits: ServiceExit[] = [];
   readonly #environment: ServiceDrillEnvironment;
   readonly #handle: ServiceHandle;
+  readonly #witness: RestartWitness;
   readonly #signal: AbortSignal;
   readonly #sessions: LeftoverSession[] = [];
   readonly #pauses: Wait[] = [];
-  readonly #repeats: Interval[] = [];
   #crashesBefore: number | null = null;
   #exitCount = 0;
   #wasMet = false;
   #wasKilled = false;
+  #exitCode: number | null = null;
   #isPauseLong = false;
   #hasNotStarted = false;
 
@@ -47,28 +53,33 @@ export class ServiceRestart {
     environment: ServiceDrillEnvironment,
     service: WatchedService,
     handle: ServiceHandle,
+    witness: RestartWitness,
     signal: AbortSignal,
   ) {
     this.#environment = environment;
     this.service = service;
     this.#handle = handle;
+    this.#witness = witness;
     this.#signal = signal;
   }
 
-  /** No broker fails, so nothing that was acknowledged is lost. Only a comparison can count repeated results. */
+  /** No broker fails, so nothing that was acknowledged is lost. Only the history can count what was repeated. */
   get figures() {
-    const { writtenTopics, groups } = this.service;
+    const { writtenTopics, readTopics } = this.service;
     return {
       lost: writtenTopics.size === 0 ? null : none,
       duplicated: writtenTopics.size === 0 ? null : atLeast(0),
-      fetchedAgain: groups.size === 0 ? null : sumIntervals(this.#repeats),
+      fetchedAgain: readTopics.size === 0 ? null : atLeast(0),
       waitedMs: findLongestWait(this.#pauses.length > 0 ? this.#pauses : [atLeast(0)]),
       exitCount: this.#exitCount,
       hasLostCoordinator: false,
     };
   }
 
-  get observations(): Pick<ServiceEffect, 'wasMet' | 'absence' | 'isPauseLong' | 'session' | 'killedAfterMs'> {
+  get observations(): Pick<
+    ServiceEffect,
+    'wasMet' | 'absence' | 'isPauseLong' | 'session' | 'killedAfterMs' | 'exitCode'
+  > {
     const [session] = this.#sessions.toSorted((one, other) => other.timeoutMs - one.timeoutMs);
     return {
       wasMet: this.#wasMet,
@@ -76,6 +87,7 @@ export class ServiceRestart {
       ...(this.#isPauseLong && { isPauseLong: true }),
       ...(session && { session }),
       ...(this.#wasKilled && { killedAfterMs: this.#handle.definition.stopTimeoutMs }),
+      ...(this.#exitCode !== null && { exitCode: this.#exitCode }),
     };
   }
 
@@ -101,11 +113,11 @@ export class ServiceRestart {
 
   /** A crash hits the instance that has read most recently, because another may have no partition with traffic. */
   #chooseVictim(): number[] {
-    const { name, groups } = this.service;
+    const { name, groups, reads } = this.service;
     const { instances } = this.#environment.services;
     const findLastReadMs = (instance: number): number => {
-      const times = [...groups.values()].flatMap(({ view, reads }) =>
-        view.partitions
+      const times = [...groups.values()].flatMap(({ partitions }) =>
+        partitions
           .filter(({ memberId }) => memberId !== null && instances.findMember(name, instance, memberId) !== null)
           .map(({ topic, partition }) => reads.lastMsIn(partitionName(topic, partition))),
       );
@@ -119,47 +131,50 @@ export class ServiceRestart {
   /** Returns true if the instance was stopped while the service had traffic, and works again. */
   async #replace(instance: number, how: 'stop' | 'kill', aim: Restart['aim']): Promise<boolean> {
     const [environment, service, handle, signal] = [this.#environment, this.service, this.#handle, this.#signal];
-    const { services, view, clock } = environment;
+    const { services, clock } = environment;
     if (service.lastActiveMs < this.#nowMs - idleMsMax) return false;
     const progress = new InstanceReturn(services.instances, service, instance, handle.runningInstances.length > 1);
-    const holds = new BrokerFaultSet({ world: { view, control: services.faults } });
+    const { recorder, hasIds } = this.#witness;
+    const aimer = new KillAimer({ environment, service, instance, recorder, hasIds: hasIds(service), signal });
     let downtime: Downtime | undefined;
     try {
-      if (how === 'kill' && !(await aimKill({ environment, service, instance, holds, signal }, aim))) return false;
+      if (how === 'kill' && !(await aimer.aim(aim))) return false;
       const askedMs = this.#nowMs;
-      const whileDown = async (ending: InstanceEnding): Promise<void> => {
-        const [exitedMs, wallMs] = [this.#nowMs, clock.wallMs()];
-        this.#wasKilled ||= how === 'stop' && ending === 'killed';
-        await holds.end('drop');
+      const whileDown = async (ending: InstanceEnding, exit?: ProgramExit): Promise<void> => {
+        const [exitedMs, isKilled] = [this.#nowMs, ending === 'killed'];
+        this.#wasKilled ||= how === 'stop' && isKilled;
+        if (how === 'stop' && !isKilled && exit && !isCleanStop(exit)) this.#exitCode = exit.code;
+        await aimer.end('drop');
         await pause(clock, lastRequestsMs);
+        // Once its sessions have ended, other instances commit in its partitions.
+        await this.#noteCommits();
+        recorder.addExit(service, isKilled ? 'kill' : how);
+        await aimer.recordHold(progress.partitionNames);
         this.#sessions.push(...(await endLeftoverSessions(environment, service, instance)));
-        await this.#noteCommits(progress, wallMs);
         downtime = { askedMs, exitedMs, startedMs: this.#nowMs };
       };
       await handle.replace(instance, how, whileDown);
-      if (downtime === undefined && holds.caught !== null) await whileDown('stopped');
+      // The service may give up on its writes and exit, which is a crash too.
+      if (downtime === undefined && aimer.hasCaught) await whileDown('killed');
     } finally {
-      await holds.end('deliver');
+      await aimer.end('deliver');
     }
     this.#crashesBefore ??= handle.view.crashes;
     return downtime !== undefined && this.#awaitReturn(instance, progress, downtime);
   }
 
-  async #noteCommits({ partitions }: InstanceReturn, wallMs: number): Promise<void> {
-    if (partitions.length === 0) return;
-    const { client, countReadable } = this.#environment;
-    const topics = [...new Set(partitions.map(({ topic }) => topic))];
-    await client.refresh(topics);
-    const commits = await readCommits(client, [...this.service.groups.keys()]);
-    this.exits.push({ wallMs, commits });
-    for (const log of await listLogRanges(client, topics)) {
-      const own = partitions.find(({ topic, partition }) => topic === log.topic && partition === log.partition);
-      if (own === undefined) continue;
-      const committed = commits.get(partitionName(log.topic, log.partition));
-      const from = Math.min(log.until, Math.max(log.from, committed ?? 0));
-      const until = committed === undefined ? from : Math.min(log.until, own.fetchedOffset ?? from);
-      this.#repeats.push(between(await countReadable({ ...log, from, until }, countedRecordsMax), log.until - from));
-    }
+  async #noteCommits(): Promise<void> {
+    const { service } = this;
+    if (service.groups.size === 0) return;
+    const { client } = this.#environment;
+    const { recorder } = this.#witness;
+    await client.refresh([...service.readTopics]);
+    const joined = [...service.groups.values()].filter(({ members }) => members.length > 0);
+    const commits = await readCommits(
+      client,
+      joined.length > 0 ? joined.map(({ groupId }) => groupId) : [...service.groups.keys()],
+    );
+    recorder.addCommits(service, commits);
   }
 
   async #awaitReturn(instance: number, progress: InstanceReturn, downtime: Downtime): Promise<boolean> {
@@ -168,7 +183,7 @@ export class ServiceRestart {
     while (!isBack && !this.#signal.aborted && this.#nowMs < downtime.startedMs + returnMsMax) {
       this.#hasNotStarted = !handle.runningInstances.includes(instance) && handle.view.restartWallMs === null;
       if (this.#hasNotStarted) break;
-      isBack = progress.observe(downtime, this.#nowMs);
+      isBack = progress.observe(downtime, this.#environment.view(), this.#nowMs);
       if (!isBack) await pause(this.#environment.clock, pollMs);
     }
     this.#pauses.push(progress.measurePause(downtime));

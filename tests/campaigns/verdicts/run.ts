@@ -11,6 +11,7 @@
 //   --port PORT      the client port of the first broker (default: free ports)
 //   --keep DIR       keeps the project, its logs and the drill in DIR, which must be new or empty, and the cluster in
 //                    DIR/data. With several projects, each gets a folder in DIR.
+//   --record NAME    saves the drill's history with the truths as test data, in recorded-histories/NAME.json.gz
 //   --cache DIR      holds the built programs
 //   -- OPTION…       passes further options to `highwater drill services`
 
@@ -26,6 +27,7 @@ import { abortOnSignals, parseIntegerOption } from '../probe/campaign-setup.ts';
 import { auditService, type TopicRecord } from './audit.ts';
 import { buildPrograms } from './programs.ts';
 import { listTopics, writeProjectFile } from './project-file.ts';
+import { recordHistory } from './record-history.ts';
 import { formatOutcomes, isWrong, type Outcome, type Verdict } from './table.ts';
 import { services, type JudgingKeys, type Service } from './truths.ts';
 
@@ -40,12 +42,14 @@ const { values, positionals: drillOptions } = parseArgs({
     smoke: { type: 'boolean', default: false },
     port: { type: 'string' },
     keep: { type: 'string' },
+    record: { type: 'string' },
     cache: { type: 'string', default: join(tmpdir(), 'highwater-clients') },
   },
 });
 const cli = join(import.meta.dirname, '../../../dist/cli/main.js');
 const port = values.port === undefined ? [] : ['--port', String(parseIntegerOption('port', values.port, 1024))];
 const projects = selectProjects();
+if (values.record !== undefined && projects.length > 1) throw new Error('--record needs one project.');
 const programs = await buildPrograms(resolve(values.cache));
 const root = values.keep === undefined ? mkdtempSync(join(tmpdir(), 'highwater-verdicts-')) : resolve(values.keep);
 mkdirSync(root, { recursive: true });
@@ -93,7 +97,7 @@ async function runProject(selected: readonly Service[], directory: string): Prom
   const disturb = [process.execPath, join(import.meta.dirname, 'disturb.ts'), directory];
   const command = values.smoke
     ? ['run', '--file', file, '--services', '--quick-rejoin', ...cluster, '--', ...disturb, ...names]
-    : ['drill', 'services', '--file', file, '--json', ...cluster, ...drillOptions];
+    : ['drill', 'services', '--file', file, '--json', '--copies', ...cluster, ...drillOptions];
 
   const began = performance.now();
   const spinners = Array.from(
@@ -106,6 +110,7 @@ async function runProject(selected: readonly Service[], directory: string): Prom
   console.log(`Highwater exited with ${code} after ${Math.round((performance.now() - began) / 1000)} s.`);
   if (values.smoke && code !== 0) process.exitCode = 2;
   if (!values.smoke) writeFileSync(join(directory, 'drill.json'), output);
+  if (values.record !== undefined) recordHistory(values.record, join(directory, 'data'));
   const verdicts = output.startsWith('{') ? (JSON.parse(output) as { services?: Verdict[] }).services : undefined;
 
   const records = signal.aborted ? undefined : await readTopics(listTopics(selected), cluster, directory);

@@ -1,29 +1,36 @@
 import { expect, test } from 'vitest';
 import { drillSystems } from './drill-systems.ts';
 
-test('accuses a service whose sends expire, and lists only the inputs that it gave up on', async () => {
-  const [system] = await drillSystems(2, ['expiring sends'], { failures: 9 });
-  expect(system).toMatchObject({
-    comparison: { isCertain: true, outputTopics: ['s0-out', 's0-dlq'] },
-    wronglyListed: [],
+const failures = ['freeze'] as const;
+
+test('a service whose sends expire fails with exactly the inputs that it gave up on, even if it skips others on purpose', async () => {
+  const { systems } = await drillSystems(2, ['expiring sends', 'expiring filter'], { failures });
+  for (const { verdict, withoutResult, unstoredSends, wronglyListed } of systems)
+    expect({ verdict, withoutResult, wronglyListed }).toEqual({
+      verdict: 'failed',
+      withoutResult: { least: unstoredSends, most: unstoredSends },
+      wronglyListed: [],
+    });
+});
+
+test('copies pass a filter and leave a sampler undecided, and aborted inputs need no result', async () => {
+  const { systems } = await drillSystems(2, ['filter by content', 'filter', 'transactions'], { failures });
+  expect(systems).toMatchObject([
+    { verdict: 'passed', comparison: 'byKey', withoutResult: { most: 0 } },
+    { verdict: 'undecided', withoutResult: null },
+    { verdict: 'passed', duplicated: { least: 0 } },
+  ]);
+});
+
+test('without consent, no copy is written, and a second loss still fails a service', async () => {
+  const { systems, history } = await drillSystems(2, ['filter by content', 'expiring sends'], {
+    failures,
+    allowsCopies: false,
   });
-  expect(system?.count).toBeGreaterThan(0.8 * (system?.givenUp ?? Infinity));
-});
-
-test('aborted inputs need no result', async () => {
-  const [system] = await drillSystems(2, ['transactions'], { failures: 1 });
-  expect(system?.comparison).toMatchObject({ isCertain: false, failures: [{ failure: 0, count: 0 }] });
-});
-
-test('gives no figure for a service with more records than the limit', async () => {
-  const [within] = await drillSystems(1, ['relay'], { failures: 0 });
-  const [beyond] = await drillSystems(1, ['relay'], { failures: 0, recordsMax: 50 });
-  expect([within?.comparison?.failures, beyond?.comparison]).toEqual([[], null]);
-});
-
-test('compares services with repeated or missing keys by count, and accuses only the one whose sends failed', async () => {
-  const [relay, dropping] = await drillSystems(3, ['counted relay', 'counted expiring sends'], { failures: 2 });
-  expect(relay).toMatchObject({ comparison: { isByCount: true, isCertain: false }, count: 0 });
-  expect(dropping?.comparison).toMatchObject({ isByCount: true, isCertain: true });
-  expect(dropping?.count).toBe(dropping?.unstoredSends);
+  expect(systems).toMatchObject([
+    { verdict: 'undecided', nextStep: expect.stringContaining('--copies') },
+    { verdict: 'failed' },
+  ]);
+  expect(history?.services.map(({ copies }) => copies)).toEqual([null, null]);
+  expect(JSON.stringify(history)).not.toMatch(/k-\d|send\d/);
 });

@@ -39,6 +39,8 @@ const relayIf =
   (accepts: (input: Input, elapsedMs: number) => boolean): Behavior['handle'] =>
   (input, actions) =>
     accepts(input, actions.elapsedMs()) && relay(input, actions);
+const hashToUnit = (number: number): number => (Math.imul(number + 1, 0x9e3779b1) >>> 0) / 2 ** 32;
+const filterByContent = (share: number): Behavior => ({ handle: relayIf(({ number }) => hashToUnit(number) >= share) });
 const filter = (random: Random, share: number): Behavior['handle'] => relayIf(() => random.next() >= share);
 
 /** Chooses inputs that only a count can compare: with the keys of a few customers, or without keys. */
@@ -61,6 +63,8 @@ const kindsWithOwnKeys = {
     },
   }),
   filter: (random) => ({ handle: filter(random, between(random, 0.001, 0.9)) }),
+  'filter by content': (random) => filterByContent(between(random, 0.2, 0.9)),
+  'rare filter by content': (random) => filterByContent(between(random, 0.001, 0.05)),
   'rare filter': (random) => ({ handle: filter(random, between(random, 0.001, 0.005)) }),
   'transactional filter': (random) => {
     const share = between(random, 0.001, 0.9);
@@ -186,6 +190,7 @@ const expiringSends = (random: Random): Behavior => ({ deliveryTimeoutMs: betwee
 
 export const droppingKinds: Kinds = {
   'counted expiring sends': withCountedKeys(expiringSends),
+  'expiring filter': (random) => ({ ...expiringSends(random), handle: relayIf(({ number }) => number % 3 > 0) }),
   'expiring fan-out': (random) => ({
     ...expiringSends(random),
     handle: ({ key }, { write }) => void Promise.all([write(key), write(key), write(key)]),

@@ -8,7 +8,6 @@ import { BatchingProducer } from '../../../main/drills/clients/client-producer.t
 import { kafkaDefaults } from '../../../main/drills/clients/producer-presets.ts';
 import { pause } from '../../../main/runtime/pause.ts';
 import type { Runtime } from '../../../main/runtime/runtime.ts';
-import type { ComparedService } from '../../../main/service-drill/inputs/input-comparer.ts';
 import type { NodeEndpoint } from '../../../main/wire/net/node-connections.ts';
 import { offsetCommitApi } from '../../../main/wire/protocol/messages/offset-commit.ts';
 import { iterateBatches } from '../../../main/wire/records/record-batch.ts';
@@ -31,7 +30,7 @@ type Send = (
 type Fetched = { readonly topic: string; readonly partition: number; readonly record: StoredRecord };
 
 export class SimulatedService {
-  readonly description: ComparedService;
+  readonly description: { readonly name: string } & Readonly<Record<'inputTopics' | 'outputTopics', readonly string[]>>;
   /** The inputs whose sends failed, as `topic-partition@offset`. Such a result may still have been stored. */
   readonly givenUp = new Set<string>();
   /** The wall-clock time at which each failed send was made, by the value of its record. */
@@ -45,29 +44,32 @@ export class SimulatedService {
     this.#behavior = behavior;
     this.description = {
       name,
-      groupIds: [name],
       inputTopics: behavior.hasPartners ? [`${name}-in`, `${name}-partners`] : [`${name}-in`],
       outputTopics: outputSuffixes.map((suffix) => `${name}-${suffix}`),
-      effects: [],
-      isTransactional: behavior.isTransactional ?? false,
     };
   }
 
-  /** The service runs until its simulation ends. */
-  async start(runtime: Runtime, bootstrap: readonly NodeEndpoint[]): Promise<void> {
+  /** The service runs until its simulation ends. Its inputs come from another process. */
+  async start(runtime: Runtime, feeder: Runtime, bootstrap: readonly NodeEndpoint[]): Promise<void> {
     const { name, inputTopics } = this.description;
     const { isTransactional = false, deliveryTimeoutMs = 120_000 } = this.#behavior;
-    const connect = (): ClusterClient => new ClusterClient({ runtime, bootstrap, clientId: name, requestTimeoutMs });
-    const createSend = (timeoutMs: number, transactionalTopic: string | null): Promise<Send> =>
+    const connect = (own = runtime): ClusterClient =>
+      new ClusterClient({
+        runtime: own,
+        bootstrap,
+        clientId: own === feeder ? `${name}-feed` : name,
+        requestTimeoutMs,
+      });
+    const createSend = (own: Runtime, timeoutMs: number, transactionalTopic: string | null): Promise<Send> =>
       transactionalTopic === null
-        ? this.#createProducer(runtime, connect(), timeoutMs)
-        : createTransactionalProducer(runtime, connect(), transactionalTopic);
-    const feed = await createSend(120_000, isTransactional ? `${name}-in` : null);
-    const feedPartner = this.#behavior.hasPartners ? await createSend(2000, null) : null;
-    void this.#process(runtime, await createSend(deliveryTimeoutMs, isTransactional ? `${name}-out` : null));
+        ? this.#createProducer(own, connect(own), timeoutMs)
+        : createTransactionalProducer(own, connect(own), transactionalTopic);
+    const feed = await createSend(feeder, 120_000, isTransactional ? `${name}-in` : null);
+    const feedPartner = this.#behavior.hasPartners ? await createSend(feeder, 2000, null) : null;
+    void this.#process(runtime, await createSend(runtime, deliveryTimeoutMs, isTransactional ? `${name}-out` : null));
     for (const topic of inputTopics) for (const each of partitions) void this.#fetch(runtime, connect(), topic, each);
     void this.#commit(runtime, connect());
-    void this.#feed(runtime, feed, feedPartner);
+    void this.#feed(feeder, feed, feedPartner);
   }
 
   /** Counts the failed sends whose records are in no log. A send can fail although its record was stored. */

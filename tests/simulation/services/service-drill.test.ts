@@ -10,7 +10,7 @@ import { listDrillChanges } from '../../../main/service-drill/common/changes.ts'
 import { describeDrill, describePlan } from '../../../main/service-drill/common/headline.ts';
 import { summarizeDrill } from '../../../main/service-drill/common/reports.ts';
 import { buildDrillTable } from '../../../main/service-drill/common/result-table.ts';
-import { countReadableRecords } from '../../../main/service-drill/inputs/read-logs.ts';
+import { findReadableEnds } from '../../../main/service-drill/inputs/read-logs.ts';
 import { hostSimulatedFailures } from './hosted-failures.ts';
 import { LogWitness } from '../statements/witnesses/log-witness.ts';
 import { Reader } from '../statements/readers.ts';
@@ -329,7 +329,7 @@ test('a steady writer whose sends expire just before a failover ends does not pa
   expect({ hasDropped, verdict }).toEqual({ hasDropped: true, verdict: 'undecided' });
 });
 
-test('markers and aborted records are not readable', async () => {
+test('a mark leaves out the markers and aborted records at the end of a log', async () => {
   const { cluster } = await launch();
   const runtime = cluster.createClientRuntime();
   const client = new ClusterClient({ runtime, bootstrap: cluster.bootstrap, clientId: 'ledger' });
@@ -341,9 +341,8 @@ test('markers and aborted records are not readable', async () => {
   for (const isCommitted of [false, false, true, false])
     await cluster.settle(sender.send(0, { key: null, value: Buffer.from('a refund') }, isCommitted));
   await cluster.world.runFor(1000);
-  const count = (from: number) =>
-    cluster.settle(countReadableRecords(client, { topic: 'refunds', partition: 0, from, until: 8 }, 3));
-  expect([await count(0), await count(5)]).toEqual([1, 0]);
+  const ends = await cluster.settle(findReadableEnds(client, ['refunds'], {}, new AbortController().signal));
+  expect(ends).toEqual({ 'refunds-0': 5 });
 });
 
 test('a topic that cannot survive a failure is reported before any broker fails, even if its service starts late', async () => {

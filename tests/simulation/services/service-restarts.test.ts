@@ -32,8 +32,18 @@ function openProducer({ runtime, bootstrap }: SimulatedProcess, topic: string) {
   };
 }
 
-function read({ runtime, bootstrap }: SimulatedProcess, groupId: string, handle: (offset: number) => void) {
-  const reader = new Reader({ groupId, protocol: 'classic', clientId: 'consumer' }, runtime, bootstrap, handle);
+function read(
+  { runtime, bootstrap }: SimulatedProcess,
+  groupId: string,
+  handle: (offset: number) => void,
+  offsetReset: 'earliest' | 'latest' = 'earliest',
+) {
+  const reader = new Reader(
+    { groupId, protocol: 'classic', clientId: 'consumer', offsetReset },
+    runtime,
+    bootstrap,
+    handle,
+  );
   return () => reader.end();
 }
 
@@ -47,7 +57,7 @@ async function launch(
   await cluster.settle(cluster.start());
   const stored = Object.fromEntries(names.map((name) => [name, [] as number[]]));
   const store = (name: string) => (offset: number) => void stored[name]?.push(offset);
-  const state = { isFixed: false, fragileStarts: 0, mustExit: false };
+  const state = { isFixed: false, fragileStarts: 0, starts: 0, mustExit: false };
   const programs: Record<string, SimulatedProgram> = {
     intake(process) {
       const [send, { clock }] = [openProducer(process, 'orders'), process.runtime];
@@ -56,6 +66,22 @@ async function launch(
     },
     ledger: (process) => read(process, 'ledger', store('ledger')),
     careless: (process) => void read(process, 'careless', store('careless')),
+    wallet: (process) =>
+      read(process, 'wallet', (offset) => stored['wallet']?.includes(offset) || store('wallet')(offset)),
+    cache: (process) => read(process, `cache-${++state.starts}`, store('cache')),
+    latest: (process) => read(process, `latest-${++state.starts}`, store('latest'), 'latest'),
+    throwing(process) {
+      const close = read(process, 'throwing', store('throwing'));
+      return () => close().then(() => (process.exit(1), pause(process.runtime.clock, 1000)));
+    },
+    verified(process) {
+      const send = openProducer(process, 'labels');
+      return read(process, 'verified', (offset) => send(() => store('verified')(offset)));
+    },
+    'verify-verified'({ exit }) {
+      const offsets = new Set(stored['verified']);
+      exit(offsets.size === Math.max(...offsets) + 1 ? 0 : 1);
+    },
     filter: (process) => read(process, 'filter', (offset) => offset % 7 > 0 && store('filter')(offset)),
     // Its offsets are committed automatically, and it waits for its sends only when it closes.
     labeler(process) {
@@ -79,7 +105,7 @@ async function launch(
     programs[`check-${name}`] = ({ print, exit }) => (offsets.forEach((each) => print(String(each))), exit(0));
   const readers = names.map((name) => [
     name,
-    { command: name, check: `check-${name}`, match: 'offset', ...settings[name] },
+    { command: name, check: `check-${name}`, match: 'offset', expect: 'at-least-once', ...settings[name] },
   ]);
   const services = { intake: { command: 'intake', ...settings['intake'] }, ...Object.fromEntries(readers) };
   const manager = await startDeclaredServices(cluster, services, programs);
@@ -122,19 +148,19 @@ function readCells(drill: ServiceDrill, name: string, previous: ServiceDrill | n
 const summarizeServices = (drill: ServiceDrill) =>
   Object.fromEntries(summarizeDrill(drill).services.map((each) => [each.name, each]));
 
-test('sound services pass, and one that does not leave its group gets its derived pause', async () => {
+test('sound services pass, a writer needs a check, and one that does not leave its group gets its derived pause', async () => {
   const app = await launch(['ledger', 'careless'], { ledger: { instances: 2 } });
   expect(describePlan(app.plan).summary).toContain('All of them will also be stopped and killed');
   const drill = await app.finish();
   expect(summarizeServices(drill)).toMatchObject({
-    intake: { verdict: 'passed' },
+    intake: { verdict: 'undecided', reason: expect.stringContaining('only writes') },
     ledger: { verdict: 'passed', derivedDeployPauseMs: null },
     careless: { verdict: 'passed', derivedDeployPauseMs: resolveConsumerSettings('laptop', {}).sessionTimeoutMs },
   });
   expect(readCells(drill, 'careless')).toMatchObject({ deploy: { tone: 'degraded' }, kill: { tone: 'unharmed' } });
   const repeats = (app.stored['careless']?.length ?? 0) - new Set(app.stored['careless']).size;
   expect(repeats).toBeGreaterThan(0);
-  expect(summarizeServices(drill)['careless']?.duplicated?.least).toBe(repeats);
+  expect(summarizeServices(drill)['careless']?.duplicated).toEqual({ least: repeats, most: repeats });
 });
 
 test('a filter and a service whose check keeps failing are undecided', async () => {
@@ -143,6 +169,54 @@ test('a filter and a service whose check keeps failing are undecided', async () 
     filter: { verdict: 'undecided', withoutResult: null },
     ledger: { verdict: 'undecided', reason: 'ledger has a check that kept failing.' },
   });
+});
+
+test('a repeated effect fails a service with a check, unless its write is idempotent', async () => {
+  const strict = { expect: undefined };
+  const app = await launch(['ledger', 'wallet'], { ledger: strict, wallet: strict, intake: { traffic: true } }, [
+    'kill',
+  ]);
+  const drill = await app.finish();
+  expect(summarizeServices(drill)).toMatchObject({ ledger: { verdict: 'failed' }, wallet: { verdict: 'passed' } });
+  const repeated = app.stored['ledger']?.filter((offset, index, all) => all.indexOf(offset) < index);
+  const listed = drill.failures.flatMap(({ effects }) => effects.flatMap((each) => each.repeatedEffects?.places ?? []));
+  expect(new Set(listed.map(({ offset }) => offset))).toEqual(new Set(repeated));
+  expect(listDrillChanges(drill)[0]?.code).toMatchObject([{ title: 'SQL' }]);
+});
+
+test('a service that takes a new group at each start passes if it reads from the beginning, and otherwise fails', async () => {
+  const unchecked = { check: 'none' };
+  const app = await launch(['cache', 'latest'], { cache: unchecked, latest: unchecked, intake: { traffic: true } }, [
+    'deploy',
+  ]);
+  const summary = summarizeServices(await app.finish());
+  const offsets = app.stored['latest'] ?? [];
+  const skippedCount = Math.max(...offsets) - Math.min(...offsets) + 1 - new Set(offsets).size;
+  expect(skippedCount).toBeGreaterThan(0);
+  expect(summary).toMatchObject({
+    cache: { verdict: 'passed' },
+    latest: { verdict: 'failed', withoutResult: { least: skippedCount } },
+  });
+});
+
+test('without ids, commits that run ahead in three holds leave a service undecided, and a verify command decides it', async () => {
+  const settings = { check: 'none', match: undefined };
+  const verified = { ...settings, verify: 'verify-verified' };
+  const app = await launch(['labeler', 'verified'], { labeler: settings, verified, intake: { traffic: true } }, [
+    'kill',
+  ]);
+  const drill = await app.finish();
+  expect(summarizeServices(drill)).toMatchObject({
+    labeler: { verdict: 'undecided', reason: expect.stringContaining('while all its writes were held') },
+    verified: { verdict: 'failed', comparison: 'byVerify' },
+  });
+  expect(drill.failures.filter(({ effects }) => effects.some((each) => each.committedAhead))).toHaveLength(3);
+});
+
+test('an error in the handler for SIGTERM is amber', async () => {
+  const drill = await (await launch(['throwing'], { intake: { traffic: true } }, ['deploy'])).finish();
+  expect(summarizeServices(drill)['throwing']).toMatchObject({ verdict: 'passed', deployExitCode: 1 });
+  expect(readCells(drill, 'throwing')['deploy']).toMatchObject({ tone: 'degraded', text: 'Exit code 1' });
 });
 
 test('a service that does not start again fails', async () => {

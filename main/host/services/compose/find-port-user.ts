@@ -18,8 +18,8 @@ const hostNames = ['host.docker.internal', 'host.containers.internal', '172.17.0
 const runsInContainer = /\bdocker(?:\.exe)?[ -]compose\b.*\b(?:exec|run)\b/s;
 
 export const toCommandText = (command: ProjectService['command']): string => [command ?? []].flat().join(' ');
-export const checkTextOf = ({ check }: ProjectService): string =>
-  typeof check === 'object' ? toCommandText(check.command) : '';
+export const checkTextOf = ({ check, verify }: ProjectService): string =>
+  [check, verify].flatMap((each) => (typeof each === 'object' ? toCommandText(each.command) : [])).join(' ');
 
 /** Returns the name of a service that may connect to the port through this machine, or null. */
 export function findPortUser(owner: string, { published }: PortConfig, facts: PortFacts): string | null {

@@ -32,7 +32,7 @@
 
   function open({ service, action }: DrillChange['subjects'][number]): void {
     if (action?.kind === 'run') router.go('drills', ['runs', action.runId]);
-    if (action?.kind === 'inputs') onlist(toListKey(service.id, 'withoutResult', action.failureKind));
+    if (action?.kind === 'inputs') onlist(toListKey(service.id, action.measure, action.failureKind));
     if (action?.kind !== 'fix') return;
     router.go('producers', [], {
       producer: service.name,

@@ -45,9 +45,11 @@
       </tr>
     </thead>
     <tbody>
-      {#each rows as { service, detail, verdict, label, cells } (service.id)}
+      {#each rows as { service, detail, note, verdict, label, cells } (service.id)}
         <tr>
-          <th scope="row">{service.name} <small>{detail}</small></th>
+          <th scope="row">
+            {service.name} <small>{detail}</small>{#if note}<small>{note}</small>{/if}
+          </th>
           <td class="verdict">
             {#if label}<Badge tone={verdictTones[verdict]}>{label}</Badge>{/if}
           </td>

@@ -1,4 +1,4 @@
-<!-- The records behind a count of a drill: lost or duplicated ones, or the inputs that have no result. -->
+<!-- The records behind a count of a drill: lost or duplicated ones, or the inputs with no result or too many. -->
 <script lang="ts">
   import { inputPlacesMax } from '../../../../main/contract/unanswered-inputs.ts';
   import { capitalize, formatCount, plural } from '../../../../main/core/text/format.ts';
@@ -22,7 +22,7 @@
     { id: 'topic', label: 'Topic', width: 220, cell: topicLink, text: ({ topic }) => topic },
     { id: 'partition', label: 'Partition', width: 90, align: 'end', text: ({ partition }) => String(partition) },
     { id: 'offset', label: 'Offset', width: 110, align: 'end', text: ({ offset }) => formatCount(offset) },
-    { id: 'key', label: 'Key', width: 220, text: ({ key }) => key ?? unknownValueText },
+    { id: 'key', label: 'Id or key', width: 220, text: ({ key }) => key ?? unknownValueText },
     { id: 'failure', label: 'Failure', width: 260, grow: true, text: ({ failure }) => capitalize(failure) },
   ];
 </script>
@@ -34,12 +34,18 @@
   {#if list.kind === 'counted'}
     <CountedRecords runIds={list.runIds} count={list.count} {onclose} />
   {:else}
-    <section aria-label="Inputs without a result" {@attach (element) => element.scrollIntoView({ block: 'nearest' })}>
-      <PanelHead title="{plural(list.count, 'input')} without a result" edge={false}>
+    {const outcome = $derived(list.kind === 'withoutResult' ? 'without a result' : 'handled twice')}
+    <section aria-label="Inputs {outcome}" {@attach (element) => element.scrollIntoView({ block: 'nearest' })}>
+      <PanelHead title="{plural(list.count, 'input')} {outcome}" edge={false}>
         {#snippet actions()}<CloseButton label="Close the list of inputs" onclick={onclose} />{/snippet}
       </PanelHead>
       <p>
-        {list.service} committed these records, and their keys are in none of its results. Each row opens its record.
+        {#if list.kind === 'withoutResult'}
+          {list.service} moved past these records without giving them their results.
+        {:else}
+          The check of {list.service} printed the ids of these records more often than in calm times.
+        {/if}
+        Each row opens its record.
         {#if list.inputs.length > list.count}
           The list also has the inputs whose results the brokers lost, which are counted as lost instead.
         {:else if list.inputs.length < list.count}

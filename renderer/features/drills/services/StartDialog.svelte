@@ -2,7 +2,7 @@
 <script lang="ts">
   import { describeExternalVariables } from '../../../../main/contract/declared-services.ts';
   import { canLoseRecords, isRestartKind } from '../../../../main/contract/service-drill.ts';
-  import { describePlan } from '../../../../main/service-drill/common/headline.ts';
+  import { describeCopies, describePlan } from '../../../../main/service-drill/common/headline.ts';
   import { getPage } from '../../../state/context.ts';
   import { pollWhileVisible } from '../../../state/polled.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -23,11 +23,14 @@
   const request = pollWhileVisible(() => cluster.bridge.request('serviceDrill.plan', scope));
   const plan = $derived(request.value);
 
+  let allowsCopies = $state(false);
+
   async function start(): Promise<void> {
     const confirmed = plan?.drill.services.filter(canLoseRecords).map(({ name }) => name) ?? [];
     const external = plan?.external && { allowsExternal: true };
+    const copies = allowsCopies && { copiesFor: [...(plan?.readers ?? [])] };
     try {
-      await cluster.bridge.request('serviceDrill.start', { ...scope, confirmed, ...external });
+      await cluster.bridge.request('serviceDrill.start', { ...scope, confirmed, ...external, ...copies });
     } catch (error) {
       // The plan may have changed since it was shown.
       void request.reload();
@@ -97,9 +100,22 @@
       {/if}
       {#if plan.external}<FormWarning>{describeExternalVariables(plan.external)}</FormWarning>{/if}
       {#if risk}<FormWarning>{risk}</FormWarning>{/if}
+      {#if plan.readers?.length}
+        <label class="copies">
+          <input type="checkbox" bind:checked={allowsCopies} />{describeCopies(plan.readers)}
+        </label>
+      {/if}
       {#if !plan.drill.kinds.every(isRestartKind)}
         <p class="note">The brokers of this cluster really fail. Each is repaired before the next, or when you stop.</p>
       {/if}
     {/if}
   </DialogForm>
 </Dialog>
+
+<style>
+  .copies {
+    display: flex;
+    gap: 8px;
+    align-items: baseline;
+  }
+</style>

@@ -14,7 +14,7 @@ export type ListedInput = InputPlace & { readonly failure: string };
 export type DrillRecordList =
   | { readonly kind: 'counted'; readonly runIds: readonly string[]; readonly count: Count }
   | {
-      readonly kind: 'inputs';
+      readonly kind: 'withoutResult' | 'repeatedEffects';
       readonly service: string;
       readonly count: number;
       readonly inputs: readonly ListedInput[];
@@ -43,10 +43,23 @@ export function findList(drill: ServiceDrill, key: string): DrillRecordList | nu
     if (bounds === null || runIds.length === 0) return null;
     return { kind: 'counted', runIds: [...new Set(runIds)], count: { client: service.name, measure: counted, bounds } };
   }
+  if (measure === 'repeatedEffects') {
+    const repeats = encounters.flatMap(
+      ({ repeatedEffects, failure }) =>
+        repeatedEffects?.places.map((place) => ({ ...place, failure: nameFailure(failure) })) ?? [],
+    );
+    // An input that was repeated in two failures has one row.
+    const inputs = [
+      ...new Map(repeats.map((each) => [`${each.topic} ${each.partition} ${each.offset}`, each])).values(),
+    ];
+    return inputs.length === 0
+      ? null
+      : { kind: measure, service: service.name, count: figures.repeatedEffectCount, inputs };
+  }
   const inputs = (service.inputs?.failures ?? []).flatMap(({ failure: index, places }) => {
     const failure = encounters.find((each) => each.failure === drill.failures[index])?.failure;
     return failure === undefined ? [] : places.map((place) => ({ ...place, failure: nameFailure(failure) }));
   });
   if (measure !== 'withoutResult' || inputs.length === 0) return null;
-  return { kind: 'inputs', service: service.name, count: figures.withoutResult?.least ?? 0, inputs };
+  return { kind: measure, service: service.name, count: figures.withoutResult?.least ?? 0, inputs };
 }

@@ -21,7 +21,6 @@ const buildService = (id: number, name: string, changes: Partial<DrilledService>
   presence: 'present',
   hadTraffic: true,
   metKinds: kinds,
-  isUnobservable: false,
   producers: [],
   inputs: null,
   ...changes,
@@ -48,19 +47,19 @@ const services = [
   buildService(1, 'payment_service', {
     readTopics: ['orders'],
     writtenTopics: ['payments'],
+    evidence: 'byKey',
     inputs: {
       isCertain: true,
-      inputTopics: ['orders'],
-      outputTopics: ['payments'],
       failures: [0, 0, 7, 0, 4].map((count, failure) => ({
         failure,
         count,
         awaited: 0,
         places: listPlaces(failure * 100, count),
+        cause: 'unsent',
       })),
     },
   }),
-  buildService(2, 'notifier', { readTopics: ['payments'] }),
+  buildService(2, 'notifier', { readTopics: ['payments'], obstacle: 'noResults' }),
   buildService(3, 'audit', { readTopics: ['refunds'], hadTraffic: false, metKinds: [] }),
 ];
 
