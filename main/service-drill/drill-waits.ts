@@ -48,7 +48,7 @@ export async function waitForServices(observer: DrillObserver): Promise<void> {
   observer.drill = drill;
 }
 
-/** The calm period shows whether a service commits, and what it does with an input while nothing fails. */
+/** The calm period shows whether a service commits, and which results an input gets while nothing fails. */
 export async function waitForCalmWork(observer: DrillObserver): Promise<void> {
   const { recorder } = observer;
   const hasShownEnough = (service: WatchedService): boolean => {

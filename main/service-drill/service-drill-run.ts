@@ -44,7 +44,7 @@ export class ServiceDrillRun {
     this.#observer.interrupt(problem);
   }
 
-  /** Never rejects. `keep` receives the history before the drill is over. */
+  /** Never rejects. `keep` receives the history of a drill that has caused a failure. */
   async run(keep: (history: History) => void = () => undefined): Promise<void> {
     const observer = this.#observer;
     const { results, trials } = observer;
@@ -61,8 +61,8 @@ export class ServiceDrillRun {
     stopListening();
     for (const trial of trials) if (trial.isRunning) trial.end('interrupted');
     await results.close();
-    if (trials.length > 0) keep(observer.history);
     observer.update({ phase: 'over', upcoming: [] });
+    if (trials.length > 0) keep(observer.history);
   }
 
   /** Ends the drill if the cluster does not reach a state in time. An outdated view cannot show that the cluster is at fault. */

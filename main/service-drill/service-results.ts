@@ -99,10 +99,9 @@ export class ServiceResults {
     return this.#judgements.get(service);
   }
 
-  /** Whether its results repeat the ids of its inputs, or of the records that its check has accepted. */
+  /** Whether its results repeat the ids of its inputs. */
   hasIds(service: WatchedService): boolean {
-    const { logs = [], accepted } = this.#recorder.recordOf(service).reading ?? {};
-    return accepted !== undefined || logs.some(({ hasIds }) => hasIds);
+    return this.#recorder.recordOf(service).reading?.logs.some(({ hasIds }) => hasIds) === true;
   }
 
   judge(service: WatchedService, findKey?: ServiceReading['findKey']): void {
@@ -130,7 +129,7 @@ export class ServiceResults {
       if (this.#signal.aborted) return;
       const record = this.#recorder.recordOf(service);
       record.reading = { ...reading, atMs };
-      const topics = this.#listInputTopics(service);
+      const topics = [...new Set(reading.logs.map(({ topic }) => topic))];
       if (await this.#retry(() => hasCompactedTopic(this.#environment.client, topics))) record.copies = 'compacted';
       this.#recordCounts.set(service, recordCount);
       this.judge(service, findKey);

@@ -111,6 +111,6 @@ test('the words of a fix agree with its code', () => {
   );
 });
 
-test('a reader without a group that skips inputs is told to join one', () => {
+test('a reader without a group that skips inputs gets the advice to join one', () => {
   expect(adviseOnMissing('skipped', { lacksGroup: true })).toMatch(/never fetched them\. Read in a consumer group/);
 });

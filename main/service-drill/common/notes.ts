@@ -1,4 +1,4 @@
-// States what the pass of a service does not cover, and what the drill noticed without failing it.
+// States the limits of a service's pass, and the observations that did not fail it.
 
 import type { DrilledService, ServiceDrill } from '../../contract/service-drill.ts';
 import { plural } from '../../core/text/format.ts';

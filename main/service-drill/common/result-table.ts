@@ -19,7 +19,7 @@ export type DrillRow = {
   readonly service: DrilledService;
   /** The topics of the service, or its change since the previous drill. */
   readonly detail: string;
-  /** What the drill could not see of the service. */
+  /** A limit of the drill's evidence about the service. */
   readonly note: string | null;
   readonly verdict: ServiceVerdict;
   /** The verdict as it is shown. It is null while the drill can still change it. */

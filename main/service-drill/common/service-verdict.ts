@@ -101,7 +101,7 @@ const hasResultDoubt = (service: DrilledService): boolean =>
   service.doubt === 'verifyFails' ||
   (service.doubt !== undefined && !acceptsMissing(service));
 
-/** Only a kill raises the question of what a writer had accepted. A service that may miss inputs needs a check only for repeats. */
+/** Only a kill can lose the records that a writer has accepted. A service that may miss inputs needs a check only for repeats. */
 function needsCheck(drill: ServiceDrill, service: DrilledService, kind: FailureKind = 'kill'): boolean {
   if (service.obstacle === 'writer' && kind !== 'kill') return false;
   if (acceptsMissing(service) && service.hasCheck !== true) return false;

@@ -128,7 +128,7 @@ export async function readReader(sources: Sources): Promise<ReaderReading> {
   return { logs, reorderedCount, findKey, ...(isUnmatched && { obstacle: 'checkMatchesNothing' }) };
 }
 
-/** Looks for each id that a writer has accepted between two times in its topics. Returns null if they have none at all. */
+/** Looks for each id that a writer has accepted between two times in its topics. Returns null if they have none of them. */
 export async function findAccepted(
   sources: Sources,
   sinceMs: number,
@@ -146,7 +146,7 @@ export async function findAccepted(
   const accepted = [...printed].flatMap(([id, [printedMs = 0]]) =>
     printedMs > sinceMs && printedMs <= untilMs ? [[printedMs, storedMs.get(id) ?? null] as const] : [],
   );
-  return storedMs.size === 0 ? null : accepted;
+  return accepted.some(([, atMs]) => atMs !== null) ? accepted : null;
 }
 
 /** Whether the last record that a writer had sent to each partition in a hold was new then, and was written again afterwards. */

@@ -126,12 +126,13 @@ export function checkEveryInputGetsResult(
   if (copies !== null) {
     if (selectCopied(skipped, copies.answered).length > 0) return { kind: 'unseen', obstacle: 'irregular' };
     const lost = selectCopied(missing, copies.answered);
-    if (lost.length > 0) return convict(skipped.length === 0 ? missing : lost, true);
+    // Without a control, a service that skips very few inputs at random would also give a copy its result.
+    if (lost.length > 0 && skipped.length > 0) return convict(lost, true);
     const unanswered = new Set([...missing, ...skipped]);
     const controls = selectCopied(ledger.entries, copies.written).filter((entry) => !unanswered.has(entry));
     const handlesCopies = selectCopied(controls, copies.answered).length === controls.length;
     const skipsOnPurpose = controls.length > 0 ? handlesCopies : skipped.length > 0;
-    if (skipsOnPurpose) return { kind: 'kept' };
+    if (lost.length === 0 && skipsOnPurpose) return { kind: 'kept' };
   }
   if (skipped.length === 0) return convict(missing, wentMissingTwice(timeline, missing));
   if (service.copies === 'compacted') return { kind: 'unseen', obstacle: 'noIds' };

@@ -99,6 +99,12 @@ test('a loss is repeated, and is certain once it recurs in the same kind of fail
   });
 });
 
+test('a copy that gets a result proves no loss without a control', () => {
+  const copies = { written: { 'orders-0': [100] }, answered: { 'orders-0': [100] } };
+  const service = buildService({ sinks: without(100) }, { copies });
+  expect(judgeHistory(buildTimeline([freeze]), service).results.doubt).toBe('once');
+});
+
 test('inputs that are missing only if they came late may have been filtered by age', () => {
   const service = buildService({
     delayMs: afterFailover,
@@ -131,7 +137,7 @@ test('a dead letter is a result, and a missing one of two usual results is none'
   expect(results.inputs?.failures).toMatchObject([{ count: 1, places: [{ offset: 102 }], cause: 'unstored' }]);
 });
 
-test('a partition whose commit stands still fails its service, unless it is reducing an older backlog elsewhere', () => {
+test('a partition whose commit stalls fails its service, unless it is reducing an older backlog elsewhere', () => {
   const timeline = buildTimeline([freeze], 130_000);
   const stalled = buildService({ count: 105 });
   const withSecond = (commits: Step[]) => ({

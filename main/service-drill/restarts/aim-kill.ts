@@ -17,7 +17,7 @@ type Shot = {
   readonly recorder: HistoryRecorder;
   readonly service: WatchedService;
   readonly instance: number;
-  /** Whether the results of the service repeat the ids of its inputs, or of the records that it has accepted. */
+  /** Whether the results of the service repeat the ids of its inputs. */
   readonly hasIds: boolean;
   readonly signal: AbortSignal;
 };
@@ -94,13 +94,13 @@ export class KillAimer {
    * A reader first gets no input for a moment, so that it is idle when the hold begins. Otherwise the write of an earlier
    * input could block it before it shows the order of its commits.
    *
-   * A writer without ids has its responses held instead. Its records are then stored but not acknowledged, so the log shows
+   * A writer without a check has its responses held instead. Its records are then stored but not acknowledged, so the log shows
    * whether it sends them again.
    */
   async #holdWrites(): Promise<void> {
     const { environment, recorder, service, instance, hasIds } = this.#shot;
     const isReader = service.readTopics.size > 0;
-    const holdsResponses = !isReader && !hasIds;
+    const holdsResponses = !isReader && !recorder.describe(service).hasCheck;
     const fetches = new RequestHolds(environment, service.name, [instance]);
     try {
       const idleSinceMs = recorder.nowMs + 2 * idleMs;

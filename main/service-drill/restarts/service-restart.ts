@@ -29,7 +29,7 @@ const longDelayMs = 15_000;
 
 export type RestartWitness = {
   readonly recorder: HistoryRecorder;
-  /** Whether the results of a service repeat the ids of its inputs, or of the records that it has accepted. */
+  /** Whether the results of a service repeat the ids of its inputs. */
   readonly hasIds: (service: WatchedService) => boolean;
 };
 
