@@ -23,7 +23,7 @@ export type UnansweredInputs = {
   readonly failure: number;
   /** Leaves out as many inputs as the brokers lost results of the service, because those already count as lost. */
   readonly count: number;
-  /** The further inputs whose results may still arrive. Null if the results are not visible, so that `count` is a lower bound. */
+  /** The further inputs whose results may still arrive. Null if the results are not visible or have not been read, so that `count` is a lower bound. */
   readonly awaited: number | null;
   /** The first inputs without a result. It can be longer than `count`, because a lost result does not name its input. */
   readonly places: readonly InputPlace[];

@@ -83,7 +83,7 @@ export class ServiceDrillRun {
     let planned = await this.#plan();
     const [isFirst, lastKind] = [observer.trials.length === 0, observer.trials.at(-1)?.planned.kind];
     if (isFirst && planned.length > 0) await this.#observeCalm();
-    else if (!isFirst && planned[0]?.kind !== lastKind) await this.#verify();
+    if (!isFirst && planned[0]?.kind !== lastKind) await this.#fillColumn(planned.length > 0);
     if (!isFirst && planned.length === 0) await this.#conclude();
     if (isFirst || planned.length === 0) planned = await this.#plan();
     const [next = null, ...upcoming] = planned;
@@ -156,6 +156,12 @@ export class ServiceDrillRun {
     await this.#verify();
   }
 
+  /** Adds the results after the last failure of one kind. The conclusion reads them anyway if no failure follows. */
+  async #fillColumn(hasNext: boolean): Promise<void> {
+    if (hasNext && this.#observer.results.areCheap) await this.#read();
+    await this.#verify();
+  }
+
   async #read(services = this.#observer.services): Promise<void> {
     const observer = this.#observer;
     if (!observer.isInterrupted) await observer.watchDuring(observer.results.read(services));
@@ -205,7 +211,6 @@ export class ServiceDrillRun {
     if (observer.isInterrupted) return trial;
     await observer.watchUnlessInterrupted(backMs + calmMs - observer.nowMs, () => false);
     for (const service of observer.services) observer.results.judge(service);
-    if (observer.results.areCheap) await this.#read(trial.judged);
     trial.noteDuration();
     return trial;
   }

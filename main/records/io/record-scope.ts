@@ -197,7 +197,9 @@ function containsDisplayedText(read: DecodeResult | null, wanted: string): boole
 function parseJsonOrText(text: string | null): unknown {
   // Some .NET producers write a byte-order mark before JSON, which the parser would reject.
   if (text?.startsWith('\ufeff') === true) return parseJsonOrText(text.slice(1));
-  if (text === null || !/^\s*[[{"\d-]|^\s*(?:true|false|null)\s*$/.test(text)) return text;
+  // A UUID can begin with a digit too, and the exception of a failed parse costs far more than this test.
+  if (text === null || !/^\s*(?:[[{"]|(?:-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)\s*$)/.test(text))
+    return text;
   try {
     return parseJsonWithExactNumbers(text);
   } catch {

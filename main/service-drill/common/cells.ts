@@ -8,7 +8,7 @@ import {
   type ServiceDrill,
 } from '../../contract/service-drill.ts';
 import { announcedPauseMsMin } from '../../core/clients/pauses.ts';
-import { isUnknown } from '../../core/interval.ts';
+import { isExact, isUnknown } from '../../core/interval.ts';
 import { capitalize, formatCount } from '../../core/text/format.ts';
 import { toStatedDuration } from '../../results/claims/claim-words.ts';
 import { isPositive, listEncounters, sumFigures, type Encounter } from './figures.ts';
@@ -137,7 +137,7 @@ function findCaveat({ drill, service }: DrillSubject, kind: FailureKind): string
   const missing = findMissingEvidence(drill, service, kind);
   if (missing === 'sharedId' || missing === 'half') return 'not identified';
   const awaitsResults = listEncounters(drill, service, kind).some(
-    ({ withoutResult }) => (withoutResult?.most ?? 0) > (withoutResult?.least ?? 0),
+    ({ withoutResult }) => withoutResult !== null && !isExact(withoutResult),
   );
   const isSeen =
     service.obstacle === 'writer' ? kind !== 'kill' : !lacksComparison(service) && !isLeftUnchecked(drill, service);

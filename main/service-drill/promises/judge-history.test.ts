@@ -99,6 +99,14 @@ test('a loss is repeated, and is certain once it recurs in the same kind of fail
   });
 });
 
+test('a failure after the latest reading has no upper bound, instead of a count of 0', () => {
+  const service = buildService({});
+  const reading = service.reading && { ...service.reading, atMs: 150_000 };
+  const { results, effects } = judgeHistory(buildTimeline([freeze, freeze]), { ...service, reading });
+  expect(results.inputs?.failures.map(({ awaited }) => awaited)).toEqual([0, null]);
+  expect(effects.get(1)?.repeatedResults).toBeUndefined();
+});
+
 test('a copy that gets a result proves no loss without a control', () => {
   const copies = { written: { 'orders-0': [100] }, answered: { 'orders-0': [100] } };
   const service = buildService({ sinks: without(100) }, { copies });

@@ -63,6 +63,10 @@ const listPlaces = ({ addKey }: Subject, entries: readonly Entry[]): InputPlace[
 const listOwnFailures = ({ timeline, service }: Subject): number[] =>
   [...timeline.failures.keys()].filter((failure) => strikes(timeline, failure, service));
 
+/** Whether the latest reading came after a failure. An earlier one cannot show that nothing is missing in it. */
+const isRead = ({ timeline, reading }: Subject, failure: number): boolean =>
+  reading.atMs > (timeline.failures[failure]?.startMs ?? Infinity);
+
 /** A result that the brokers lost already counts as a lost record, and may be that of any missing input in its failure. */
 function subtractLost({ timeline, service }: Subject, failure: number | null, missingCount: number): number {
   const { least = 0, most = 0 } = timeline.failures[failure ?? -1]?.lost[service.id] ?? {};
@@ -105,7 +109,7 @@ function countMissing(subject: Subject, ledger: Ledger, { skips, others, awaited
     return {
       failure,
       count: skipped.length + subtractLost(subject, failure, unanswered.length),
-      awaited: awaited && select(awaited).length,
+      awaited: awaited && isRead(subject, failure) ? select(awaited).length : null,
       places: listPlaces(subject, [...skipped, ...unanswered]),
       ...(cause && { cause }),
     };
@@ -131,7 +135,8 @@ function judgeHolds(subject: Subject, ledger: Ledger, obstacle: ComparisonObstac
 
 function countRepeats(subject: Subject, ledger: Ledger): ResultFindings['effects'] {
   const byFailure = Map.groupBy(listRepeats(subject.timeline, subject.service, ledger), ({ failure }) => failure);
-  return listOwnFailures(subject).map((failure) => {
+  const read = listOwnFailures(subject).filter((failure) => isRead(subject, failure));
+  return read.map((failure) => {
     const own = byFailure.get(failure) ?? [];
     const inputs = [...new Set(own.flatMap(({ entry, isEffect }) => (isEffect ? entry : [])))];
     const repeatedEffects = { count: inputs.length, places: listPlaces(subject, inputs) };
@@ -209,8 +214,9 @@ export function judgeWriter(subject: Subject): ResultFindings {
   const failures = own.map((failure): UnansweredInputs => {
     const missingMs = byFailure.get(failure) ?? [];
     const awaited = missingMs.filter((atMs) => atMs + choosePatienceMs(lagMs) > reading.atMs).length;
-    return { failure, count: subtractLost(subject, failure, missingMs.length - awaited), awaited, places: [] };
+    const count = subtractLost(subject, failure, missingMs.length - awaited);
+    return { failure, count, awaited: isRead(subject, failure) ? awaited : null, places: [] };
   });
-  const awaitsResults = failures.some(({ awaited }) => awaited !== 0);
+  const awaitsResults = failures.some(({ awaited }) => (awaited ?? 0) > 0);
   return { ...unjudged, awaitsResults, results: { inputs: { isCertain: true, failures }, evidence: 'byCheck' } };
 }
