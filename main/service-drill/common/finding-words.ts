@@ -110,7 +110,7 @@ export function wordFinding(
       if (worst?.absence === 'ended' && isRestart(worst.failure))
         return { label: 'did not start again', predicate: `did not start again after ${nameFailure(worst.failure)}` };
       const when = worst === undefined ? '' : ` after ${nameFailure(worst.failure)}`;
-      return { label: absence, predicate: `${absence}${when}, and did not come back` };
+      return { label: absence, predicate: `${absence}${when}, and did not come back within two minutes` };
     }
     case 'duplicated': {
       // The ordinary repeats of other failures are no part of this finding.

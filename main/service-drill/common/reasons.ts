@@ -218,6 +218,8 @@ export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt |
 
 function chooseStep(service: DrilledService, kind: FindingKind): string {
   if (kind === 'withoutResult') return doubtWords[service.doubt ?? 'irregular'][1];
+  if (kind === 'rejected' && service.readTopics.length > 0)
+    return `${findingSteps.rejected} If it already does, a verify command in the project file decides that.`;
   if (kind === 'expired' && service.readTopics.length === 0)
     return 'Look for failed sends in its log. If it has some, let its producer keep trying for longer than a failure lasts. Otherwise leave it unchecked.';
   return findingSteps[kind] ?? describeLossStep(service);

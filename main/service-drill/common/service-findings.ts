@@ -63,7 +63,7 @@ export function listServiceFindings(
   const mindsMissing =
     !acceptsMissing(service) && (isCertain || service.doubt !== undefined || !isLeftUnchecked(drill, service));
   const areSendsAccepted = service.readTopics.length === 0 && isLeftUnchecked(drill, service);
-  const isUnexplained = ({ hasEveryResult }: Encounter): boolean => !hasEveryResult;
+  const isUnexplained = ({ hasEveryResult }: Encounter): boolean => !hasEveryResult && !acceptsMissing(service);
   const find = (
     kind: FindingKind,
     weight: ServiceFinding['weight'],

@@ -225,7 +225,7 @@ test('a long pause has the same figure in its cell and in its reason, and a stal
     { name: 'ledger', effects: { freeze: { absence: 'reads', abandonedPartitions: ['entries-0'] } } },
   ]);
   expect(summarizeDrill(drill).services.map(({ reason }) => reason)).toEqual([
-    'ledger stopped reading entries-0 after a freeze of broker 1, and did not come back.',
+    'ledger stopped reading entries-0 after a freeze of broker 1, and did not come back within two minutes.',
     'fraud paused for 42 s.',
     'shop came back after every failure.',
   ]);

@@ -149,18 +149,20 @@ export async function findAccepted(
   return accepted.some(([, atMs]) => atMs !== null) ? accepted : null;
 }
 
-/** Whether the last record that a writer had sent to each partition in a hold was new then, and was written again afterwards. */
+/** Whether the newest record of a hold, which was never acknowledged, was new then, and was written again afterwards. */
 export function hasResent(outputs: readonly ReadLog[], { from, until }: NonNullable<Hold['written']>): boolean {
   const endOf = ({ topic, partition }: ReadLog, offsets: typeof from): number =>
     offsets[partitionName(topic, partition)] ?? 0;
   const contentOf = ({ key, value }: StoredRecord): string =>
     JSON.stringify([key, value].map((part) => part?.toString('latin1')));
-  const held = outputs.flatMap(
-    (log) => log.records.findLast(({ offset }) => offset >= endOf(log, from) && offset < endOf(log, until)) ?? [],
-  );
+  const [newest] = outputs
+    .flatMap(
+      (log) => log.records.findLast(({ offset }) => offset >= endOf(log, from) && offset < endOf(log, until)) ?? [],
+    )
+    .sort((one, other) => other.timestamp - one.timestamp);
   const listContents = (isSelected: (log: ReadLog, offset: number) => boolean): Set<string> =>
     new Set(outputs.flatMap((log) => log.records.filter(({ offset }) => isSelected(log, offset)).map(contentOf)));
   const earlier = listContents((log, offset) => offset < endOf(log, from));
   const later = listContents((log, offset) => offset >= endOf(log, until));
-  return held.length > 0 && held.map(contentOf).every((content) => later.has(content) && !earlier.has(content));
+  return newest !== undefined && later.has(contentOf(newest)) && !earlier.has(contentOf(newest));
 }

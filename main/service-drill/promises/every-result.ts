@@ -122,6 +122,8 @@ export function checkEveryInputGetsResult(
     return isProven ? { kind: 'lost', inputs } : { kind: 'doubt', doubt: 'once', inputs };
   };
   if (missing.length === 0) return { kind: 'kept' };
+  // A filter by age also skips the inputs that were waiting for it when it started.
+  if (skipped.length > 0 && areJustTheLate(ledger, [...missing, ...skipped])) return convict(missing, false);
   const copies = service.copies === 'compacted' ? null : service.copies;
   if (copies !== null) {
     if (selectCopied(skipped, copies.answered).length > 0) return { kind: 'unseen', obstacle: 'irregular' };

@@ -55,7 +55,7 @@ export type Hold = {
   /** The time at which it first tried a write, or null if it did not. */
   readonly writeMs: number | null;
   readonly endMs: number;
-  /** For a service that only writes, the high watermarks of its topics at the start and at the end. */
+  /** For a service that only writes, the high watermarks of its topics just before the hold and after it. */
   readonly written?: { readonly from: Offsets; readonly until: Offsets };
 };
 

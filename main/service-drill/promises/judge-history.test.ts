@@ -121,6 +121,12 @@ test('inputs that are missing only if they came late may have been filtered by a
   expect(judgeHistory(buildTimeline([freeze, freeze, freeze]), service).results).toMatchObject({ doubt: 'late' });
 });
 
+test('a filter by age stays one if it also skipped its backlog before the first failure', () => {
+  const delayMs = (offset: number): number => (offset < 8 ? 1000 * (8 - offset) : afterFailover(offset));
+  const service = buildService({ delayMs, sinks: (offset) => (delayMs(offset) > 3000 ? [] : ['invoices']) });
+  expect(judgeHistory(buildTimeline([freeze, freeze, freeze]), service).results).toMatchObject({ doubt: 'late' });
+});
+
 test.each([
   ['the copies get no result, and handled inputs get theirs again', [], true, { evidence: 'byKey' }],
   ['a copy gets a result', [102], true, { inputs: { isCertain: true, failures: [{ count: 1 }] } }],

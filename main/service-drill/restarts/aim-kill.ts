@@ -106,12 +106,9 @@ export class KillAimer {
       const idleSinceMs = recorder.nowMs + 2 * idleMs;
       if (isReader) await fetches.hold('Fetch', 'request');
       await fetches.keep(() => !isReader || this.#isOver || recorder.nowMs >= idleSinceMs);
+      const from = holdsResponses ? await this.#readWrittenEnds() : null;
       await this.#holds.hold('Produce', holdsResponses ? 'answer' : 'request');
-      this.#hold = {
-        startMs: recorder.nowMs,
-        writeMs: null,
-        from: holdsResponses ? await this.#readWrittenEnds() : null,
-      };
+      this.#hold = { startMs: recorder.nowMs, writeMs: null, from };
     } finally {
       await fetches.end('deliver');
     }

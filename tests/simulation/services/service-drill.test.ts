@@ -164,9 +164,9 @@ test('a service fails if it exits, stops writing or stops reading during a failu
       .services.flatMap(({ verdict, reason }) => (verdict === 'failed' ? reason : []))
       .sort(),
   ).toEqual([
-    'crashing exited after a restart of broker 1, and did not come back.',
-    'silent stopped writing after a restart of broker 1, and did not come back.',
-    'stalled stopped reading after a restart of broker 1, and did not come back.',
+    'crashing exited after a restart of broker 1, and did not come back within two minutes.',
+    'silent stopped writing after a restart of broker 1, and did not come back within two minutes.',
+    'stalled stopped reading after a restart of broker 1, and did not come back within two minutes.',
   ]);
   expect(verdictsOf(drill)).toMatchObject({ source: 'undecided', restarted: 'undecided' });
 });

@@ -18,15 +18,16 @@ import { startDeclaredServices, type SimulatedProcess, type SimulatedProgram } f
 import { hostSimulatedFailures } from './hosted-failures.ts';
 import { Reader } from '../statements/readers.ts';
 
-const topics = ['orders', 'labels'].map((name) => ({ name, partitions: 1, replicationFactor: 3 }));
+const topics = ['orders', 'labels', 'bookings'].map((name) => ({ name, partitions: 1, replicationFactor: 3 }));
 
 function openProducer({ runtime, bootstrap }: SimulatedProcess, topic: string) {
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'producer' });
   const producer = new BatchingProducer({ runtime, client, settings: kafkaDefaults });
   const started = producer.start([topic]);
   started.catch((error: unknown) => expect(error).toBeInstanceOf(NodeStoppedError));
-  return (onAcknowledged = (): void => undefined): void => {
-    const record = { topic, partition: 0, timestamp: runtime.clock.wallMs(), key: null, value: null };
+  return (onAcknowledged = (): void => undefined, id?: number): void => {
+    const key = id === undefined ? null : Buffer.from(String(id));
+    const record = { topic, partition: 0, timestamp: runtime.clock.wallMs(), key, value: null };
     const send = () => producer.send(record, ({ type }) => type === 'acknowledged' && onAcknowledged());
     started.then(send, () => undefined);
   };
@@ -57,8 +58,18 @@ async function launch(
   await cluster.settle(cluster.start());
   const stored = Object.fromEntries(names.map((name) => [name, [] as number[]]));
   const store = (name: string) => (offset: number) => void stored[name]?.push(offset);
-  const state = { isFixed: false, fragileStarts: 0, starts: 0, mustExit: false };
+  const acknowledged = { outbox: new Set<number>(), hasty: new Set<number>() };
+  const state = { isFixed: false, fragileStarts: 0, starts: 0, acknowledged, mustExit: false };
+  function writeOutbox(process: SimulatedProcess, name: 'outbox' | 'hasty', topic: string): void {
+    const [send, { clock }, rows = []] = [openProducer(process, topic), process.runtime, stored[name]];
+    const sendRow = (id: number): void => send(() => void acknowledged[name].add(id), id);
+    if (name === 'outbox') for (const id of rows) if (!acknowledged[name].has(id)) sendRow(id);
+    const repeat = (): void => void (sendRow(rows.push(rows.length) - 1), clock.at(clock.monotonicMs() + 250, repeat));
+    repeat();
+  }
   const programs: Record<string, SimulatedProgram> = {
+    outbox: (process) => writeOutbox(process, 'outbox', 'labels'),
+    hasty: (process) => writeOutbox(process, 'hasty', 'bookings'),
     intake(process) {
       const [send, { clock }] = [openProducer(process, 'orders'), process.runtime];
       const repeat = (): void => void (send(), clock.at(clock.monotonicMs() + 250, repeat));
@@ -211,6 +222,18 @@ test('without ids, commits that run ahead in three holds leave a service undecid
     verified: { verdict: 'failed', comparison: 'byVerify' },
   });
   expect(drill.failures.filter(({ effects }) => effects.some((each) => each.committedAhead))).toHaveLength(3);
+});
+
+test('an outbox that sends its unacknowledged records again passes, and a check fails one that marks them first', async () => {
+  const settings = { outbox: { check: undefined }, hasty: { match: undefined }, intake: { traffic: true } };
+  const app = await launch(['outbox', 'hasty'], settings, ['kill']);
+  const summary = summarizeServices(await app.finish());
+  const acknowledged = app.state.acknowledged.hasty;
+  const unwritten = app.stored['hasty']?.filter((id) => id < Math.max(...acknowledged) && !acknowledged.has(id));
+  expect(summary).toMatchObject({
+    outbox: { verdict: 'passed', comparison: 'byResending' },
+    hasty: { verdict: 'failed', comparison: 'byCheck', withoutResult: { least: unwritten?.length } },
+  });
 });
 
 test('an error in the handler for SIGTERM is amber', async () => {
