@@ -103,7 +103,9 @@ export const serviceDrillOptions = {
   file: valueOption('FILE', 'services: the project file of a temporary cluster, whose services run without a question'),
   service: repeatableOption('NAME', 'services: waits for this service, and judges only the named ones'),
   unchecked: repeatableOption('NAME', 'services: lets this service pass although the drill cannot see its results'),
-  copies: flagOption('services: writes inputs without a result once more, as a temporary drill always does'),
+  copies: flagOption(
+    'services: writes copies of inputs to tell a filter from a loss, as a temporary drill always does',
+  ),
   'max-wait': valueOption('TIME', 'services: fails a service whose wait was certainly longer, such as 20s'),
   strict: flagOption('services: fails a service that certainly wrote duplicates'),
   'allow-external': flagOption(

@@ -96,6 +96,8 @@ export type DrilledService = {
   readonly lacksAddress?: true;
   /** Set if its process is unknown, as in a container. Unrelated programs can share a `defaultId`. */
   readonly knownOnlyBy?: 'ownId' | 'defaultId';
+  /** Set if the project file declares it. */
+  readonly isDeclared?: true;
   /** Set if it reads without a group. */
   readonly lacksGroup?: true;
   readonly hadTraffic: boolean;
@@ -232,6 +234,8 @@ export type ServiceDrill = {
   readonly grownFrom?: number;
   /** The mean duration of a failure in the previous drill, from which the time that is left is estimated. */
   readonly usualFailureMs?: number;
+  /** The number of copies of inputs that the drill has written. Absent if it wrote none. */
+  readonly copyCount?: number;
   /** The writers that have paused, and for which the first failure waits. Absent or empty if there are none. */
   readonly pausedWriters?: readonly string[];
   /** The kinds of failure that apply to this cluster. */

@@ -86,6 +86,7 @@ export function describeService(service: WatchedService, facts: Partial<DrilledS
     ...(software.length > 0 && { software }),
     ...(service.process?.clients.some(isSpringProducer) && { usesSpring: true }),
     presence: 'present',
+    ...(service.process?.isDeclared && { isDeclared: true }),
     ...(service.process === null && { knownOnlyBy: hasSharedWriter(service) ? 'defaultId' : 'ownId' }),
     ...(service.readTopics.size > 0 && service.groups.size === 0 && { lacksGroup: true }),
     hadTraffic: service.hadTraffic,

@@ -285,7 +285,7 @@ export class ServiceDrillRun {
     });
     if (asked.length === 0) return;
     observer.update({ phase: 'asking' });
-    await observer.watchDuring(results.writeCopies(asked));
+    observer.update({ copyCount: await observer.watchDuring(results.writeCopies(asked)) });
     const mark = await passMark(observer, { failure: null, services: asked });
     const patienceMs = Math.max(...asked.map((each) => results.findJudgement(each)?.patienceMs ?? 0));
     await observer.watchUnlessInterrupted(patienceMs, () => false);

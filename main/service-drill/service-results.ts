@@ -152,13 +152,15 @@ export class ServiceResults {
     for (const outcome of await Promise.allSettled(runs)) if (outcome.status === 'rejected') throw outcome.reason;
   }
 
-  /** The services that read the same topic share its copies. */
-  async writeCopies(services: readonly WatchedService[]): Promise<void> {
+  /** The services that read the same topic share its copies. Resolves with their number. */
+  async writeCopies(services: readonly WatchedService[]): Promise<number> {
     const shared = new Map<string, readonly InputPlace[]>();
     for (const service of services)
       for (const [name, own] of Map.groupBy(this.#judgements.get(service)?.copies ?? [], namePlace))
         if (own.length > (shared.get(name)?.length ?? 0)) shared.set(name, own);
-    await writeCopies(this.#environment.connect(), [...shared.values()].flat(), this.#signal);
+    const places = [...shared.values()].flat();
+    await writeCopies(this.#environment.connect(), places, this.#signal);
+    return places.length;
   }
 
   /** Notes which copies got a result. The earlier reading stays, because the copies must change no other count. */

@@ -10,7 +10,7 @@ import {
   type ServiceDrill,
   type ServiceDrillPlan,
 } from '../../contract/service-drill.ts';
-import { capitalize, formatList, plural } from '../../core/text/format.ts';
+import { capitalize, formatCount, formatList, plural } from '../../core/text/format.ts';
 import { describeTimeLeft, kindWords, nameFailure, nameOccasion, nameTargets } from './failure-words.ts';
 import { listEncounters, sumFigures } from './figures.ts';
 import { acceptsMissing, isLeftUnchecked, listServiceFindings } from './service-findings.ts';
@@ -79,7 +79,7 @@ function describeProgress(drill: ServiceDrill): DrillHeadline {
   if (phase === 'asking' && problem === null)
     return {
       tone: 'muted',
-      title: 'Writing the inputs without a result once more.',
+      title: 'Writing copies of the inputs without a result.',
       detail: 'A copy that gets a result proves that the first one was lost, and not skipped on purpose.',
     };
   const awaited = drill.services.filter(({ isAwaited }) => isAwaited);
@@ -150,17 +150,11 @@ function describeProven(drill: ServiceDrill): string | null {
       findDoubt(drill, service)?.cause === 'partial' &&
       !isLeftUnchecked(drill, service),
   );
-  return proven.length === 0 ? null : `${listNames(proven)} lost nothing this time.`;
+  return proven.length === 0 ? null : `${listNames(proven)} broke no promise this time.`;
 }
 
-/** In a repetition, a service that merely lacks a check is no news, unless failures were repeated because of it. */
-function listSuspects(drill: ServiceDrill): DrilledService[] {
-  const names = drill.repetition?.failures.flatMap((each) => each.names);
-  return selectByVerdict(drill, 'undecided').filter((service) => {
-    const cause = findDoubt(drill, service)?.cause;
-    return cause !== 'partial' && (cause !== 'notChecked' || (names?.includes(service.name) ?? true));
-  });
-}
+const listSuspects = (drill: ServiceDrill): DrilledService[] =>
+  selectByVerdict(drill, 'undecided').filter((service) => findDoubt(drill, service)?.cause !== 'partial');
 
 /** Whether a repetition ran to its end, tested a service, and left neither a failure nor a doubt. */
 export const isCleanRepetition = (drill: ServiceDrill): boolean =>
@@ -180,13 +174,16 @@ function describeFailed(drill: ServiceDrill): DrillHeadline {
     listServiceFindings(drill, service, listEncounters(drill, service)).slice(0, 1),
   );
   const losesRecords = worst.every(({ kind }) => kind === 'lost' || kind === 'withoutResult');
+  const repeatsEffects = worst.every(({ kind }) => kind === 'repeatedEffects');
   const occasions = new Set(
     worst.flatMap(({ encounters }) => encounters.map(({ failure }) => nameOccasion(failure.kind))),
   );
   const subject = nameShare(drill, failed);
   const predicate = losesRecords
     ? [chooseVerb(failed, 'loses', 'lose'), 'records', ...(occasions.size === 1 ? occasions : [])].join(' ')
-    : 'failed the drill';
+    : repeatsEffects
+      ? `${chooseVerb(failed, 'handles', 'handle')} inputs twice`
+      : 'failed the drill';
   const lostCount = countUnattributedLost(drill);
   const isOpen = drill.problem === null && undecided.length > 0;
   return {
@@ -279,10 +276,14 @@ const describeGrowth = ({ grownFrom }: ServiceDrill): string | false =>
   grownFrom !== undefined &&
   `The drill used three brokers instead of ${grownFrom === 1 ? 'one' : 'two'}, with three replicas and a minimum ISR of 2 for every topic.`;
 
+const describeCopyCount = ({ copyCount }: ServiceDrill): string | false =>
+  copyCount !== undefined &&
+  `To tell a filter from a loss, the drill wrote ${formatCount(copyCount)} copies of inputs at its end.`;
+
 export function describeDrill(drill: ServiceDrill): DrillHeadline {
   if (drill.phase === 'over') {
     const result = describeResult(drill);
-    return { ...result, detail: joinSentences([result.detail, describeGrowth(drill)]) };
+    return { ...result, detail: joinSentences([result.detail, describeCopyCount(drill), describeGrowth(drill)]) };
   }
   return drill.phase === 'waiting' ? describeWaiting(drill) : describeProgress(drill);
 }
@@ -342,4 +343,4 @@ export function describePlan(plan: ServiceDrillPlan): { readonly summary: string
 
 /** Returns the separate question that allows copies of inputs on a cluster that the user keeps. */
 export const describeCopies = (readers: readonly string[]): string =>
-  `Write inputs without a result once more at the end, which tells a filter from a loss. ${formatList(readers)} may then handle them again.`;
+  `Write copies of inputs at the end, to tell a filter from a loss. For a filter, they can be as many as all its inputs, and ${formatList(readers)} may handle them again.`;

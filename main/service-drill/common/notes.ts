@@ -35,7 +35,8 @@ export function listNotes(
     ),
     note(
       ({ evidence }) => evidence === 'byHold',
-      (names) => `The results of ${names} have no ids, so only the order of commits and writes was tested.`,
+      (names) =>
+        `No id of an input was found in the results of ${names}, so only the order of commits and writes was tested.`,
     ),
     note(acceptsMissing, (names) => `Missing inputs were accepted for ${names} (expect: at-most-once).`),
     note(

@@ -38,8 +38,8 @@ const doubtWords: Readonly<Record<ComparisonObstacle | ResultDoubt, readonly [st
     `Give it a check in the project file, which prints the id of each result that it has stored. ${acceptanceStep}`,
   ],
   noIds: [
-    'has results that repeat no id of its inputs, and no hold of its writes showed the order of its commits',
-    `${verifyStep} ${acceptanceStep}`,
+    'has results in which the drill found no id of its inputs, and no hold of its writes showed the order of its commits',
+    `Give it a verify command in the project file, or a match if its results do have the id. ${acceptanceStep}`,
   ],
   irregular: [
     'gives results to only some inputs, and its choice could not be reproduced',
@@ -83,7 +83,7 @@ const doubtWords: Readonly<Record<ComparisonObstacle | ResultDoubt, readonly [st
   behind: ['did not work through its inputs in time', 'Drill it with less traffic, or look for a stall in its log.'],
   verifyFails: [
     'has a verify command that failed before the first failure',
-    'Correct the command. Its error is in the output of the service.',
+    'Its error is in the output of the service. It gets all inputs of the topics, so if an earlier drill has lost some, use Start clean first.',
   ],
 };
 
@@ -125,9 +125,13 @@ export function describeDeclaredTraffic({ criteria: { traffic } }: ServiceDrill)
 }
 
 /** The keys that would decide a service belong to its declaration. */
-function describeUnseen({ criteria }: ServiceDrill, { name, obstacle = 'noIds' }: DrilledService): [string, string] {
+function describeUnseen(
+  { criteria }: ServiceDrill,
+  { name, isDeclared, obstacle = 'noIds' }: DrilledService,
+): [string, string] {
   const [predicate, step] = doubtWords[obstacle];
-  const needsDeclaration = criteria.restarted?.includes(name) !== true && declaredObstacles.includes(obstacle);
+  const needsDeclaration =
+    !isDeclared && criteria.restarted?.includes(name) !== true && declaredObstacles.includes(obstacle);
   if (!needsDeclaration) return [predicate, step];
   const benefit = obstacle === 'noIds' ? 'the drill can hold its writes' : 'it can have a check or a verify command';
   return [predicate, `Declare it in highwater.yaml, so that ${benefit}. ${acceptanceStep}`];
@@ -196,7 +200,9 @@ export function findDoubt(drill: ServiceDrill, service: DrilledService): Doubt |
   ];
   const deciding = findings.find(({ kind, weight }) => weight === 'doubt' && !acceptable.includes(kind));
   // The figures of a row that may be several programs, or of an unfinished drill, are no basis for advice.
-  const isMissingFirst = missing === 'ended' || missing === 'unfinished' || missing === 'sharedId';
+  const isUnreliable = missing === 'ended' || missing === 'unfinished' || missing === 'sharedId';
+  // The user has already taken the step that the finding would name.
+  const isMissingFirst = isUnreliable || service.doubt === 'verifyFails';
   if (finding?.weight === 'doubt' && !isMissingFirst)
     return {
       cause: finding.kind,

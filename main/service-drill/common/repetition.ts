@@ -9,6 +9,7 @@ import {
   type ServiceDrill,
 } from '../../contract/service-drill.ts';
 import { listEncounters } from './figures.ts';
+import { findDoubt } from './reasons.ts';
 import { listServiceFindings } from './service-findings.ts';
 import { isAimedAt, isTested, judgeService, listUnmetKinds } from './service-verdict.ts';
 
@@ -19,7 +20,14 @@ function listDecidingFailures(drill: ServiceDrill, service: DrilledService): Dri
   // A service that has failed by not coming back has missed every later failure because of that.
   const mayMeetThem = isTested(service) && judgeService(drill, service) !== 'failed';
   const unmet = mayMeetThem && drill.problem === null ? listUnmetKinds(drill, service) : [];
-  return [...harmful, ...drill.failures.filter((each) => unmet.includes(each.kind) && isAimedAt(each, service))];
+  // Only a kill with held writes tests the check that a writer may have got since.
+  const needsKill = findDoubt(drill, service)?.cause === 'notChecked' && service.obstacle === 'writer';
+  const kills = drill.failures.filter((each) => needsKill && each.kind === 'kill' && isAimedAt(each, service));
+  return [
+    ...harmful,
+    ...kills,
+    ...drill.failures.filter((each) => unmet.includes(each.kind) && isAimedAt(each, service)),
+  ];
 }
 
 /** Returns null if there is nothing to repeat. */

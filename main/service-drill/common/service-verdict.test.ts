@@ -329,3 +329,22 @@ test('a writer whose sends may have expired passes only once the user has left i
   const unchecked = { ...drill, criteria: { ...drill.criteria, unchecked: ['orders'] } };
   expect(summarizeDrill(unchecked).services).toMatchObject([{ verdict: 'passed', comparison: 'leftUnchecked' }]);
 });
+
+test('a repetition kills an undecided writer again, and asks nothing of a service that it did not mean to test', () => {
+  const whole = buildDrill([{ name: 'outbox', obstacle: 'writer' }]);
+  const kills = whole.failures
+    .slice(0, 1)
+    .map((each) => ({ ...each, kind: 'kill' as const, serviceNames: ['outbox'] }));
+  const repetition =
+    planRepetition({ ...whole, failures: [...whole.failures, ...kills] }) ?? expect.fail('no repetition');
+  expect(repetition.failures).toMatchObject([{ kind: 'kill', names: ['outbox'] }]);
+  const drill = buildDrill([{ name: 'totals', ...aggregation, obstacle: 'noIds' }], { repetition });
+  expect(buildDrillTable({ drill, previous: null }).rows[0]?.label).toBe('Partly tested');
+});
+
+test('a verify command that failed in the calm period is the reason, instead of the advice to add one', () => {
+  const drill = buildDrill([{ name: 'totals', ...committingAhead, doubt: 'verifyFails' }]);
+  expect(summarizeDrill(drill).services).toMatchObject([
+    { reason: expect.stringContaining('verify command that failed'), nextStep: expect.stringContaining('Start clean') },
+  ]);
+});

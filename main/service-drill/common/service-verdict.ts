@@ -103,6 +103,8 @@ const hasResultDoubt = (service: DrilledService): boolean =>
 
 /** Only a kill can lose the records that a writer has accepted. A service that may miss inputs needs a check only for repeats. */
 function needsCheck(drill: ServiceDrill, service: DrilledService, kind: FailureKind = 'kill'): boolean {
+  // A repetition does not hold the writes of the other services, and a missing check is no news there.
+  if (drill.repetition?.failures.every(({ names }) => !names.includes(service.name))) return false;
   if (service.obstacle === 'writer' && kind !== 'kill') return false;
   if (acceptsMissing(service) && service.hasCheck !== true) return false;
   return lacksComparison(service) && !isLeftUnchecked(drill, service);

@@ -24,6 +24,8 @@ export type Sources = {
   readonly match: string | undefined;
   readonly select: SelectIds;
   readonly dateResult: (log: ReadLog, record: StoredRecord) => number;
+  /** The time of the mark, after which the results of later inputs appear. */
+  readonly markMs: number;
   readonly dateTimestamp: (timestamp: number) => number;
 };
 
@@ -36,22 +38,34 @@ type Results = Record<string, { readonly offsets: number[]; readonly atMs: numbe
 
 const groupByTopic = (logs: readonly ReadLog[]) => Map.groupBy(logs, ({ topic }) => topic);
 
+/** Pairs the results of each topic with those that had appeared at the mark. A slow service may have had none by then. */
+function listOutputTopics({ outputs, dateResult, markMs }: Sources) {
+  return [...groupByTopic(outputs)].map(([topic, logs]) => {
+    const earlier = logs.map((log) => ({
+      ...log,
+      records: log.records.filter((each) => dateResult(log, each) <= markMs),
+    }));
+    return { topic, logs, earlier: earlier.some(({ records }) => records.length > 0) ? earlier : logs };
+  });
+}
+
 /** An id that the check had printed before its input was written identifies no result. */
 const isStale = ({ printed, dateTimestamp }: Sources, id: string, { record }: Identified): boolean =>
   (printed?.get(id)?.[0] ?? Infinity) < dateTimestamp(record.timestamp);
 
 /** Returns the first id of a topic that the check prints, or without a check, that results repeat. */
 async function linkTopic(logs: readonly ReadLog[], sources: Sources): Promise<Link | null> {
-  const { outputs, printed, match, select } = sources;
+  const { printed, match, select } = sources;
+  const outputs = listOutputTopics(sources);
   let withoutCheck: Link | null = null;
   for (const path of match === undefined ? await listIdCandidates(logs, select) : [match]) {
     const byId = await identifyInputs(logs, path, select);
     if (byId === null) continue;
     for (const [id, input] of byId) if (isStale(sources, id, input)) byId.delete(id);
     const sinks = new Map<string, FindIds>();
-    for (const [topic, own] of groupByTopic(outputs)) {
-      const findIds = await learnResultIds(own, byId, path, select);
-      if (hasResults(own, byId, findIds)) sinks.set(topic, findIds);
+    for (const output of outputs) {
+      const findIds = await learnResultIds(output, byId, path, select);
+      if (hasResults(output.logs, byId, findIds)) sinks.set(output.topic, findIds);
     }
     const isPrinted = byId.keys().some((id) => printed?.has(id));
     if (isPrinted || (printed === null && sinks.size > 0)) return { byId, sinks, isPrinted };
@@ -128,23 +142,19 @@ export async function readReader(sources: Sources): Promise<ReaderReading> {
   return { logs, reorderedCount, findKey, ...(isUnmatched && { obstacle: 'checkMatchesNothing' }) };
 }
 
-/** Looks for each id that a writer has accepted between two times in its topics. Returns null if they have none of them. */
-export async function findAccepted(
-  sources: Sources,
-  sinceMs: number,
-  untilMs: number,
-): Promise<Reading['accepted'] | null> {
-  const { outputs, match = 'key', select, dateResult } = sources;
+/** Looks for each id that a writer has accepted between a time and the mark in its topics. Returns null if they have none of them. */
+export async function findAccepted(sources: Sources, sinceMs: number): Promise<Reading['accepted'] | null> {
+  const { match = 'key', select, dateResult, markMs } = sources;
   const printed = sources.printed ?? new Map<string, number[]>();
   const storedMs = new Map<string, number>();
-  for (const own of groupByTopic(outputs).values()) {
-    const findIds = await learnResultIds(own, printed, match, select);
-    for (const log of own)
+  for (const output of listOutputTopics(sources)) {
+    const findIds = await learnResultIds(output, printed, match, select);
+    for (const log of output.logs)
       for (const record of log.records)
         for (const id of findIds(log, record)) storedMs.getOrInsert(id, dateResult(log, record));
   }
   const accepted = [...printed].flatMap(([id, [printedMs = 0]]) =>
-    printedMs > sinceMs && printedMs <= untilMs ? [[printedMs, storedMs.get(id) ?? null] as const] : [],
+    printedMs > sinceMs && printedMs <= markMs ? [[printedMs, storedMs.get(id) ?? null] as const] : [],
   );
   return accepted.some(([, atMs]) => atMs !== null) ? accepted : null;
 }

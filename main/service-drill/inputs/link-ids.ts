@@ -14,15 +14,20 @@ export type Identified = { readonly log: ReadLog; readonly record: StoredRecord;
 /** Returns the known ids that a result names. */
 export type FindIds = (log: ReadLog, record: StoredRecord) => readonly string[];
 
-/** The id is learned from this many records at each end of a partition. */
-const sampleSize = 100;
+/** The id is learned from this many records of each partition. */
+const sampleSize = 200;
 /** Only the likeliest fields are tried, because each costs a pass over all inputs. */
 const candidatesMax = 4;
 
+/** A field with numbers counts as the id even if this many results repeat each of them. */
+const fanOutMax = 4;
+
 const isNumeric = (id: string): boolean => Number.isFinite(Number(id));
 
-const takeSample = ({ records }: ReadLog): readonly StoredRecord[] =>
-  records.length <= 2 * sampleSize ? records : [...records.slice(0, sampleSize), ...records.slice(-sampleSize)];
+function takeSample({ records }: ReadLog): readonly StoredRecord[] {
+  const step = Math.ceil(records.length / sampleSize);
+  return records.filter((_, index) => index % step === 0);
+}
 
 const listSampleFields = (logs: readonly ReadLog[], select: SelectIds): Promise<Fields[]> =>
   select('key').listFields(logs[0]?.topic ?? '', logs.flatMap(takeSample));
@@ -57,20 +62,22 @@ export async function identifyInputs(logs: readonly ReadLog[], expression: strin
 
 /**
  * Learns the field in which the results of one topic repeat the ids. A result without an id there, such as a dead letter
- * or a batch, may have it anywhere. A number counts only in a field that is named as an id, and that has ids in most results.
+ * or a batch, may have it anywhere. `earlier` has the results whose inputs can be among `ids`.
  */
 export async function learnResultIds(
-  logs: readonly ReadLog[],
+  { logs, earlier }: Readonly<Record<'logs' | 'earlier', readonly ReadLog[]>>,
   ids: Pick<ReadonlySet<string>, 'has'>,
   inputPath: string,
   select: SelectIds,
 ): Promise<FindIds> {
-  const sample = await listSampleFields(logs, select);
+  const sample = await listSampleFields(earlier, select);
   const hits = sample.flatMap((fields) => [...fields].filter(([, text]) => ids.has(toPlainId(text))));
   const [[path] = []] = [...Map.groupBy(hits, ([each]) => each)]
     .filter(([each, own]) => {
-      const isPlausible = (each === inputPath || isNamedAsId(each)) && own.length > sample.length / 2;
-      return isPlausible || own.some(([, text]) => !isNumeric(text));
+      const texts = own.map(([, text]) => text);
+      // A count or the number of a customer equals some numeric id by chance, but does not follow the inputs one by one.
+      const followsInputs = own.length > sample.length / 2 && new Set(texts).size >= own.length / fanOutMax;
+      return (followsInputs && (each === inputPath || isNamedAsId(each))) || !texts.every(isNumeric);
     })
     .sort(([, one], [, other]) => other.length - one.length);
   const readIds = await select(path ?? 'key').prepare(

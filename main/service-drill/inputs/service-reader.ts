@@ -10,7 +10,7 @@ import { findAccepted, hasResent, readReader, type ReaderReading, type Sources }
 import type { ReadLog } from './link-ids.ts';
 import { listLogRanges, nameRange, visitRecords, type LogRange } from './read-logs.ts';
 
-export type ReadingRequest = Omit<Sources, 'inputs' | 'outputs'> & {
+export type ReadingRequest = Omit<Sources, 'inputs' | 'outputs' | 'markMs'> & {
   readonly client: ClusterClient;
   readonly history: ServiceHistory;
   readonly inputTopics: readonly string[];
@@ -77,7 +77,12 @@ export async function readService(request: ReadingRequest): Promise<ServiceReadi
   const recordCount = ranges.reduce((sum, { from, until }) => sum + until - from, 0);
   const logs = recordCount > limits.records ? null : await readRanges(client, ranges, signal);
   if (logs === null) return withoutLogs('tooLarge');
-  const sources = { ...request, inputs: logs.slice(0, inputRanges.length), outputs: logs.slice(inputRanges.length) };
+  const sources = {
+    ...request,
+    markMs: mark.atMs,
+    inputs: logs.slice(0, inputRanges.length),
+    outputs: logs.slice(inputRanges.length),
+  };
   const lacksResults = (topic: string): boolean =>
     outputLogs.some((log) => log.topic === topic && (log.from > startOf(log) || log.until < startOf(log))) ||
     sources.outputs.some((log) => log.topic === topic && !log.isComplete);
@@ -86,7 +91,7 @@ export async function readService(request: ReadingRequest): Promise<ServiceReadi
     const written = history.holds.at(-1)?.written;
     if (printed === null) return { ...base, ...(written && { hasResent: hasResent(sources.outputs, written) }) };
     if (outputTopics.some(lacksResults)) return withoutLogs('unreadable');
-    const accepted = await findAccepted(sources, request.firstCheckMs, mark.atMs);
+    const accepted = await findAccepted(sources, request.firstCheckMs);
     return accepted ? { ...base, accepted } : withoutLogs('checkMatchesNothing');
   }
   if (inputRanges.length === 0) return withoutLogs('noIds');

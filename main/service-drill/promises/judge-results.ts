@@ -164,9 +164,9 @@ function judgeIds(subject: Subject, ledger: Ledger, skips: readonly Entry[]): Re
     patienceMs: choosePatienceMs(ledger.lagMs),
   };
   if (outcome.kind === 'unseen') return findings;
-  // Certain counts must not include inputs whose loss is still in doubt.
+  // A skip is certain by itself, and the count then has all inputs without a result.
   const isInDoubt = outcome.kind === 'doubt' && skips.length === 0;
-  const others = outcome.kind === 'lost' || isInDoubt ? outcome.inputs : [];
+  const others = outcome.kind === 'kept' ? [] : outcome.inputs;
   const failures = countMissing(subject, ledger, { skips, others, awaited: all.awaited });
   const [worst] = failures.toSorted((one, other) => other.count - one.count);
   const needsRepeat = isInDoubt && !wentMissingTwice(timeline, others);

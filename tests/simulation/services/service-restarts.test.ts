@@ -279,7 +279,7 @@ test('a service that commits before its result is safe fails in a crash, and a r
   expect(describePlan(plan).summary).toMatch(/^labeler will be killed, as in a crash,/);
   await app.cluster.settle(app.handlers['serviceDrill.start']({ repeats: drill.drillId }));
   const repetition = await app.finish();
-  expect(summarizeDrill(repetition).summary).toContain('labeler lost nothing this time.');
+  expect(summarizeDrill(repetition).summary).toContain('labeler broke no promise this time.');
   expect(repetition.elapsedMs).toBeLessThan(120_000);
   expect(readCells(repetition, 'labeler', drill)['kill']?.text).toBe(`No result missing, was ${missing.length}`);
 });
