@@ -23,11 +23,11 @@ const managedFilePatterns = [
     folder: 'highwater/drills',
     names: /(\.hwrun\.jsonl|^(owned|made-topics|changed-quotas|leftovers)\.json)(\.tmp)?$/,
   },
-  { folder: 'highwater/failures', names: /\.(hwfailure\.jsonl|hwservices\.json)(\.tmp)?$/ },
+  { folder: 'highwater/failures', names: /\.(hwfailure\.jsonl|hwservices\.json|hwhistory\.json\.gz)(\.tmp)?$/ },
   discardedFiles,
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
   { folder: 'highwater/watches', names: /\.hwrun\.jsonl(\.tmp)?$/ },
-  { folder: 'highwater/compose', names: /(\.override\.yaml(\.tmp)?|^watchdog\.pid)$/ },
+  { folder: 'highwater/compose', names: /((\.override|^isolation)\.yaml(\.tmp)?|^watchdog\.pid)$/ },
   { folder: 'highwater/bin', names: /^highwater(\.cmd)?$/ },
   { folder: 'highwater/tls', names: /^(ca|ca-key|broker|client-.+)\.pem(\.tmp)?$/ },
   {

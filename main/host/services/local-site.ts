@@ -19,8 +19,9 @@ import { replaceShell } from '../../runtime/node/replace-shell.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { findCommandAddresses } from './command-addresses.ts';
-import { findComposeUp } from './compose/compose-command.ts';
+import { findComposeUp, findProjectEscape } from './compose/compose-command.ts';
 import { ContainerSite } from './compose/container-site.ts';
+import { toCommandText } from './compose/find-port-user.ts';
 import { ContainerAccess } from './container-access.ts';
 import { lineLengthMax } from './service-output.ts';
 import type { ServiceSite } from './service-site.ts';
@@ -91,6 +92,9 @@ export function createLocalSite(
         throw new ClusterError('SERVICE_NOT_STARTED', `The folder ${directory} does not exist.`);
       const refusal = findComposeUp({ name, command }, options.isTemporary && !options.allowsExternal);
       if (refusal !== null) throw new ClusterError('SERVICE_NOT_STARTED', refusal);
+      const isConfined = 'COMPOSE_FILE' in composeVariables && !options.allowsExternal;
+      const escape = isConfined ? findProjectEscape(toCommandText(command)) : null;
+      if (escape !== null) throw new ClusterError('SERVICE_NOT_STARTED', `Its command ${escape}`);
       for (const placeholder of listPlaceholders([command, Object.values(env)].flat())) {
         const need = optionalPlaceholders.get(placeholder);
         if (need !== undefined && !(placeholder in valuesOf(name, 1)))

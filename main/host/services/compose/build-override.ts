@@ -19,8 +19,10 @@ export type OverrideTarget = {
 };
 
 type OverrideFacts = {
-  /** The enabled services, as the user's files describe them. */
+  /** The services to change, as the user's files describe them. */
   readonly written: ComposeConfig;
+  /** The enabled services, if `written` has others too. */
+  readonly enabled?: ComposeConfig;
   /** The result of `isolateProject`, or null in the user's own project. */
   readonly isolated: ComposeConfig | null;
   readonly replaced: ReadonlyMap<string, unknown>;
@@ -37,7 +39,7 @@ const nest = (key: string, lines: readonly string[]): string[] =>
 export const escapeForCompose = (text: string): string => text.replaceAll('$', '$$$$');
 
 export function buildOverride(facts: OverrideFacts): string {
-  const { written, isolated, replaced, target } = facts;
+  const { written, enabled = written, isolated, replaced, target } = facts;
   const kept = Object.entries(written.services).filter(([name]) => !replaced.has(name));
   const services = [
     ...replaced.keys().map(remove),
@@ -45,7 +47,7 @@ export function buildOverride(facts: OverrideFacts): string {
       const changed = isolated?.services[name] ?? service;
       return nest(name, [
         ...changeKeys(service, removeReferences(changed, replaced)),
-        ...(isolated === null ? [] : renameImage(written, name, service)),
+        ...(isolated === null ? [] : renameImage(name in enabled.services ? enabled : written, name, service)),
         ...(name === target?.service ? changeTarget(service, target) : []),
       ]);
     }),

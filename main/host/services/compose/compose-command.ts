@@ -18,3 +18,15 @@ export function findComposeUp(
   if (!(isIsolated ? hasComposeUp : endsWithComposeUp).test(toCommandText(command))) return null;
   return `Its command runs “docker compose up”, whose containers Highwater can neither isolate nor stop. Name the Compose file under “compose” in the project file, and write “${name}: { compose: SERVICE }”.`;
 }
+
+/** Only the options before the subcommand count, because `logs -f` and `exec db psql -p 5432` mean something else. */
+const projectOption =
+  /\bdocker(?:\.exe)?[ -]compose(?: +--(?:ansi|env-file|parallel|profile|progress) +\S+| +--[\w-]+(?:=\S+)?)*? +(-[fp]|--(?:file|project-name|project-directory)\b)/;
+const projectVariable = /\b(COMPOSE_(?:FILE|PROJECT_NAME))=/;
+
+/** Returns the reason, without its subject, if a command chooses other Compose files or another project. */
+export function findProjectEscape(commandText: string): string | null {
+  const [, choice] = projectOption.exec(commandText) ?? projectVariable.exec(commandText) ?? [];
+  if (choice === undefined) return null;
+  return `runs “docker compose” with ${choice}, which leaves the temporary project and could change your own data. Remove ${choice}, because Highwater gives the command the files and the name of that project.`;
+}

@@ -12,11 +12,12 @@ import { checkEngine } from './check-engine.ts';
 import { listNeeded, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
 import { digestComposeFiles, listFileVariables } from './compose-files.ts';
 import { notStarted } from './docker.ts';
+import { findExternal } from './find-conflicts.ts';
 import type { PortFacts } from './find-port-user.ts';
 import { createValueHider, type NamedValue } from './hide-values.ts';
 import type { PathKind } from './isolate-mounts.ts';
 import { isolateProject } from './isolate-project.ts';
-import { readProfiles, type ProfileSelection } from './read-profiles.ts';
+import { mergeConfigs, readProfiles, type ProfileSelection } from './read-profiles.ts';
 
 /** A pull reports its progress several times per second. */
 const repeatedProgress = /\b(?:Downloading|Extracting|Waiting|Verifying Checksum)\b/;
@@ -72,7 +73,7 @@ export class ComposeProject {
   readonly #reading: Reading;
 
   private constructor(options: ProjectOptions, reading: Reading) {
-    const { runtime, docker, temporaryName, allowsExternal } = options;
+    const { docker, temporaryName } = options;
     const { whole, enabled, entries } = reading;
     const declared = listDeclared(entries);
     this.#options = options;
@@ -82,11 +83,7 @@ export class ComposeProject {
     this.roles = findComposeRoles(whole, declared);
     this.isRelayed = reading.isRelayed;
     this.portFacts = { entries, needed: listNeeded(enabled, declared, this.roles.replaced), shell: docker.variables };
-    const inspectPath = (path: string): PathKind => inspectPathOn(runtime.disk, path);
-    this.config =
-      temporaryName === null
-        ? enabled
-        : isolateProject(enabled, { ...this.portFacts, declared, allowsExternal, inspectPath });
+    this.config = temporaryName === null ? enabled : this.#isolate(enabled);
     const environments = [
       ...Object.values(enabled.services).map(({ environment }) => environment),
       ...entries.map(({ env }) => env),
@@ -134,8 +131,27 @@ export class ComposeProject {
     return digestComposeFiles(this.#options.runtime.disk, this.#reading.files) === this.#reading.digest;
   }
 
+  /**
+   * Covers every service of the files, because `docker compose run NAME` enables a service of any profile. A service
+   * that cannot be isolated is removed from the project.
+   */
   writeIsolation(): void {
-    this.#writeOverride(locateIsolation(this.#options.directory), null);
+    const { directory, allowsExternal } = this.#options;
+    const isolated = mergeConfigs(this.#isolate(this.whole), this.config);
+    const external = Object.entries(isolated.services).flatMap(([name, service]) =>
+      allowsExternal || findExternal(name, service, isolated) === null ? [] : name,
+    );
+    const removed = [...this.roles.replaced.keys(), ...this.#reading.unread, ...external];
+    const replaced = new Map(removed.map((name) => [name, null]));
+    const text = buildOverride({ written: this.whole, enabled: this.written, isolated, replaced, target: null });
+    this.#write(locateIsolation(directory), text);
+  }
+
+  #isolate(config: ComposeConfig): ComposeConfig {
+    const { runtime, allowsExternal } = this.#options;
+    const declared = listDeclared(this.#reading.entries);
+    const inspectPath = (path: string): PathKind => inspectPathOn(runtime.disk, path);
+    return isolateProject(config, { ...this.portFacts, declared, allowsExternal, inspectPath });
   }
 
   /** Writes the override, and returns the arguments of an `up` that acts on the target's service alone. */
@@ -143,16 +159,15 @@ export class ComposeProject {
     if (!this.isUnchanged) throw notStarted(changedFilesSentence);
     const { directory, temporaryName } = this.#options;
     const path = directory.file(`compose/${encodeURIComponent(target.service)}.override.yaml`);
-    this.#writeOverride(path, target);
+    const isolated = temporaryName === null ? null : this.config;
+    this.#write(path, buildOverride({ written: this.written, isolated, replaced: this.roles.replaced, target }));
     const general = listOptions([...this.#reading.files, path], temporaryName ?? this.config.name);
     const profiles = this.#reading.profiles.map((each) => `--profile=${each}`);
     return [...general, ...profiles, 'up', '--no-deps', '--remove-orphans=false', ...options, '--', target.service];
   }
 
-  #writeOverride(path: string, target: OverrideTarget | null): void {
-    const { runtime, directory, temporaryName } = this.#options;
-    const isolated = temporaryName === null ? null : this.config;
-    const text = buildOverride({ written: this.written, isolated, replaced: this.roles.replaced, target });
+  #write(path: string, text: string): void {
+    const { runtime, directory } = this.#options;
     runtime.disk.makeDirectory(directory.file('compose'));
     runtime.disk.writeFileAtomic(path, new TextEncoder().encode(text));
   }

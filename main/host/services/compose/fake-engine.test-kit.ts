@@ -163,6 +163,7 @@ export class FakeEngine implements Docker {
     const all = Object.entries(this.#config.services);
     const known = all.flatMap(([, { profiles = [] }]) => profiles);
     if (words.includes('--profiles')) return known.join('\n');
+    if (words.includes('--services')) return all.map(([name]) => name).join('\n');
     const named = words.flatMap((word) => /^--profile=(.*)/.exec(word)?.[1] ?? []);
     const chosen = named.length > 0 ? named : [this.variables['COMPOSE_PROFILES'] ?? ''];
     const active = chosen.includes('*') ? known : chosen;

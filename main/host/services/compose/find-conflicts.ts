@@ -2,6 +2,7 @@
 //
 // No advice may be to remove a container or a volume, or be a step after which the start would change the same data.
 
+import { findProjectEscape } from './compose-command.ts';
 import { findBoundFolder, findWritableFolder, type ComposeConfig, type ServiceConfig } from './compose-config.ts';
 import { ownerLabel, projectOf, serviceOf, type Container } from './docker.ts';
 import { checkTextOf, findPortUser, toCommandText, type PortFacts } from './find-port-user.ts';
@@ -95,6 +96,8 @@ function findTwinOnHost(name: string, { network_mode: mode }: ServiceConfig, oth
 function findForeignExec({ config, containers, portFacts }: ConflictFacts): string | null {
   for (const entry of portFacts.entries) {
     const text = `${toCommandText(entry.command)}\n${checkTextOf(entry)}`;
+    const escape = findProjectEscape(text);
+    if (escape !== null) return `${entry.name} or its check ${escape}`;
     const words = [...text.matchAll(/\bdocker(?: container)? exec((?: +-\S+(?: +[^-\s]\S*)?)* +\S+)/g)].flatMap(
       ([, rest = '']) => rest.split(/[\s"']+/),
     );
@@ -105,7 +108,7 @@ function findForeignExec({ config, containers, portFacts }: ConflictFacts): stri
   return null;
 }
 
-function findExternal(name: string, service: ServiceConfig, config: ComposeConfig): string | null {
+export function findExternal(name: string, service: ServiceConfig, config: ComposeConfig): string | null {
   const volumes = service.volumes.flatMap(
     ({ type, source = '' }) => (type === 'volume' && config.volumes[source]) || [],
   );

@@ -13,6 +13,8 @@ export type ProfileSelection = {
   readonly enabled: ComposeConfig;
   /** The profiles that enable exactly those services. The option `--profile` replaces COMPOSE_PROFILES. */
   readonly profiles: readonly string[];
+  /** The names of the services that `whole` lacks, because their profiles could not be read. */
+  readonly unread: readonly string[];
 };
 
 /** Runs `docker compose` on the user's files, with further arguments. */
@@ -38,10 +40,13 @@ export async function readProfiles(query: ComposeQuery, declared: readonly strin
   if (failures.size > 0 && declared.some((name) => !(name in whole.services))) throw failures.values().next().value;
   const selection = selectProfiles(whole, Object.keys(active.services), declared);
   // A profile that cannot be read has further services, even if all of its known ones are enabled.
-  return { ...selection, profiles: selection.profiles.filter((each) => !failures.has(each)) };
+  const profiles = selection.profiles.filter((each) => !failures.has(each));
+  // Compose lists the names without reading any env_file.
+  const names = failures.size === 0 ? [] : splitLines(await query(['--profile=*', ...config, '--services']));
+  return { ...selection, profiles, unread: names.filter((name) => !(name in whole.services)) };
 }
 
-const mergeConfigs = (first: ComposeConfig, second: ComposeConfig): ComposeConfig => ({
+export const mergeConfigs = (first: ComposeConfig, second: ComposeConfig): ComposeConfig => ({
   ...first,
   services: { ...first.services, ...second.services },
   networks: { ...first.networks, ...second.networks },
@@ -54,7 +59,7 @@ function selectProfiles(
   whole: ComposeConfig,
   active: readonly string[],
   declared: readonly string[],
-): ProfileSelection {
+): Omit<ProfileSelection, 'unread'> {
   // Like Compose, a service that is already enabled does not enable its other profiles.
   const added = declared.flatMap((name) => (active.includes(name) ? [] : (whole.services[name]?.profiles ?? [])));
   const isEnabled = ([name, { profiles }]: [string, ServiceConfig]): boolean =>

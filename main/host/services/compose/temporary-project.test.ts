@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { removeHighwaterFolder } from '../../../cluster/supervisor/own-files.ts';
 import { assertDefined } from '../../../core/assert.ts';
 import { client, setUp } from './container-site.test-kit.ts';
 import { serviceOf } from './docker.ts';
@@ -117,6 +118,11 @@ describe('beside the user’s project', () => {
     expect(problem).toContain('Write “docker compose exec -T db”');
   });
 
+  test('a check that chooses its own Compose project is refused', async () => {
+    const { problem } = await beside('orders: { compose: orders, check: docker compose -p shop exec -T db psql }');
+    expect(problem).toContain('with -p, which leaves the temporary project');
+  });
+
   test('a dependency on the network of this machine is refused', async () => {
     const { problem } = await beside(orders, { db: { image: 'postgres', network_mode: 'host' } });
     expect(problem).toContain('could reach your container postgres');
@@ -134,4 +140,28 @@ test('a command’s “docker compose” gets the temporary project with its iso
 test('a dependency gets an address of the cluster, because the user’s broker may hold the old port', async () => {
   const { settingsOf } = await startTemporary(orders, { db: client() });
   expect(settingsOf('db').environment).toEqual({ BROKERS: 'shared:1' });
+});
+
+test('a service of an unused profile is isolated for “docker compose run”, or else removed', async () => {
+  const wipe = { image: 'wipe', profiles: ['tools'], volumes: [bind('pgdata', '/work')] };
+  const borrow = { image: 'wipe', profiles: ['tools'], volumes_from: ['container:postgres'] };
+  const changed = { wipe, borrow, backup: { ...wipe, profiles: ['prod'] } };
+  const { engine, disk, write, start, runner } = setUp(orders, { isTemporary: true, changed });
+  disk.makeDirectory('/shop/pgdata');
+  write('/shop/pgdata/file', 'content');
+  engine.readErrors.set('prod', 'env file .env.prod not found');
+  await start();
+  expect(runner('orders').view.problem).toBeNull();
+  const text = new TextDecoder().decode(disk.readFile('/cluster/highwater/compose/isolation.yaml'));
+  expect(text).toMatch(/"wipe":\n +"volumes": !override .*"read_only":true/);
+  expect(text).toContain('"backup": !reset null');
+  expect(text).toContain('"borrow": !reset null');
+});
+
+test('the files of a temporary project and of its drill are deleted with the cluster', async () => {
+  const { disk, write } = await startTemporary(orders, {});
+  disk.makeDirectory('/cluster/highwater/failures');
+  write('/cluster/highwater/failures/1.hwhistory.json.gz', '');
+  removeHighwaterFolder(disk, '/cluster');
+  expect(disk.exists('/cluster/highwater')).toBe(false);
 });
