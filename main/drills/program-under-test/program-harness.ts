@@ -89,7 +89,7 @@ export class ProgramHarness {
     const { world, plan } = this.#options;
     this.#ports = await this.#freePorts.allocate(instancePorts);
     if (plan.variables.length > 0) Object.assign(this.#env, await world.programSetup.readVariables(plan));
-    this.#mask = createValueMask(this.#env);
+    this.#mask = createValueMask(this.#env, world.programSetup.listInherited?.(plan));
     const schemas = await world.programSetup.prepare({ ...plan, env: this.#env });
     if (plan.reset !== null) await this.#reset(plan.reset, onPoll);
     await this.outputCollector.open();

@@ -25,3 +25,11 @@ test('the output loses long values, secrets and the password of a URL', () => {
     'debug: ${DB_PASSWORD} axb$ ${DB} ${DB}5/shop',
   );
 });
+
+test('the output loses the secrets of the shell and of .env, and keeps their other values', () => {
+  const shell = { SHELL_SECRET: 'from-shell', PWD: '/home/shop', DATABASE_URL: 'postgres://shop:hunter2@db/shop' };
+  const mask = createValueMask({}, [shell, { SHELL_SECRET: 'from-file', STORE: 'Host=db;Password=s3cret' }]);
+  expect(mask('from-shell from-file /home/shop postgres://shop:hunter2@db/shop s3cret')).toBe(
+    '${SHELL_SECRET} ${SHELL_SECRET} /home/shop postgres://shop:${DATABASE_URL}@db/shop ${STORE}',
+  );
+});

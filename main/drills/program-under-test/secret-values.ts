@@ -3,6 +3,7 @@
 import type { ProgramPlan } from './program-plan.ts';
 
 type Variables = ProgramPlan['env'];
+export type InheritedVariables = Readonly<Record<string, string | undefined>>;
 
 /** A value such as `{bootstrap}` or `http://localhost:{port}` holds nothing of the user's, and no shell could supply it. */
 const isOnlyAddress = (value: string): boolean =>
@@ -12,6 +13,7 @@ const isOnlyAddress = (value: string): boolean =>
 const hiddenLengthMin = 8;
 const secretLengthMin = 3;
 const secretName = /PASS|PWD|SECRET|TOKEN|KEY|CREDENTIAL/i;
+const harmlessName = /^(?:OLD)?PWD$|KEY(?:BOARD|MAP|TIMEOUT)|SERIALIZER/i;
 
 /** Returns the plan with only the names of its variables. A run takes their values from the project file or the shell. */
 export function withoutValues(plan: ProgramPlan): ProgramPlan {
@@ -33,11 +35,31 @@ function listSecrets(name: string, value: string): string[] {
   ];
 }
 
-/** Returns a function that replaces the values in a program's output with their names, as in `${DB_PASSWORD}`. */
-export function createValueMask(env: Variables): (text: string) => string {
-  const names = new Map(
-    Object.entries(env).flatMap(([name, value]) => listSecrets(name, value).map((secret) => [secret, name] as const)),
+/** A shell has many harmless values, such as PWD and PATH, so only its secrets are hidden. */
+function listInheritedSecrets(name: string, value: string): string[] {
+  const isSecret = secretName.test(name) && !harmlessName.test(name) && !/^(?:true|false|\d{1,3})$/i.test(value);
+  const passwords = value.matchAll(/:\/\/[^:/\s]*:(\S+)@|^[^:/\s]+:(\S+)@tcp\(|(?:password|pwd)=([^;&,\s]+)/gi);
+  return [...(isSecret ? value.split(/\r?\n/) : []), ...passwords.map((groups) => groups.slice(1).join(''))].filter(
+    ({ length }) => length >= secretLengthMin,
   );
+}
+
+/**
+ * Returns a function that replaces the values in a program's output with their names, as in `${DB_PASSWORD}`. `inherited`
+ * has the sets of variables that the program gets from elsewhere.
+ */
+export function createValueMask(
+  env: Variables,
+  inherited: readonly InheritedVariables[] = [],
+): (text: string) => string {
+  const names = new Map([
+    ...inherited
+      .flatMap((each) => Object.entries(each))
+      .flatMap(([name, value = '']) => listInheritedSecrets(name, value).map((secret) => [secret, name] as const)),
+    ...Object.entries(env).flatMap(([name, value]) =>
+      listSecrets(name, value).map((secret) => [secret, name] as const),
+    ),
+  ]);
   if (names.size === 0) return (text) => text;
   const longestFirst = [...names.keys()].toSorted((one, other) => other.length - one.length);
   const pattern = new RegExp(longestFirst.map((secret) => RegExp.escape(secret)).join('|'), 'g');

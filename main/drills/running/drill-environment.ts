@@ -5,6 +5,7 @@ import type { ClusterDelta, ClusterView, JournalEntry } from '../../contract/vie
 import type { SchemaRegistryProvider } from '../../records/io/schema-cache.ts';
 import type { SchemaKind } from '../../contract/endpoints/schemas.ts';
 import type { ProgramPlan } from '../program-under-test/program-plan.ts';
+import type { InheritedVariables } from '../program-under-test/secret-values.ts';
 import type { ClusterControlOperations } from '../../cluster/supervisor/cluster-control.ts';
 import type { EventId } from '../../core/journal.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -48,6 +49,8 @@ export type ProgramSetup = {
   prepare(plan: ProgramPlan): Promise<ReadonlyMap<string, InputSchemas>>;
   /** Resolves with the values of `plan.variables`, and rejects if one has none. */
   readVariables(plan: ProgramPlan): Promise<ProgramPlan['env']>;
+  /** Returns the variables of the shell, and those of the `.env` in the program's folder. Absent in a simulation. */
+  listInherited?(plan: ProgramPlan): readonly InheritedVariables[];
   readonly registry: SchemaRegistryProvider;
   createTemporaryFile(name: string): TemporaryFile;
 };
