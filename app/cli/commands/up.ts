@@ -251,6 +251,7 @@ export function getVersionsAndPid(): { version: string; kafkaVersion: string; su
  */
 export function formatClusterReadyJson(engine: Engine, readyMs: number, uiUrl: string | null): string {
   const view = engine.view();
+  const { composeVariables } = engine.declaredServices;
   return JSON.stringify({
     ...getVersionsAndPid(),
     ...(view.engine?.name === 'apache-kafka' ? { kafkaVersion: view.engine.version } : {}),
@@ -262,6 +263,7 @@ export function formatClusterReadyJson(engine: Engine, readyMs: number, uiUrl: s
     externalBootstrap: externalBootstrapServers(engine.supervisor.topology),
     securedSchemaRegistryUrl: view.securedSchemaRegistryUrl ?? null,
     dataDir: view.dataDir,
+    ...(Object.keys(composeVariables).length > 0 && { composeVariables }),
     uiUrl,
     readyMs,
     report: engine.report,

@@ -12,6 +12,8 @@ export type ReadyCluster = Readonly<
   Record<'bootstrap' | 'dataDir', string> &
     Record<'securedBootstrap' | 'externalBootstrap' | 'schemaRegistryUrl' | 'uiUrl', string | null> & {
       engine: { readonly name: string };
+      /** Set if the cluster's services have a temporary Compose project. */
+      composeVariables?: Readonly<Record<string, string>>;
     }
 >;
 

@@ -5,10 +5,16 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ReadyCluster } from './cluster-process.ts';
 import { bindCommandToCluster } from './environment.ts';
 
-function bind(env: Record<string, string>, schemaRegistryUrl: string | null = null) {
+function bind(env: Record<string, string>, schemaRegistryUrl: string | null = null, more: Partial<ReadyCluster> = {}) {
   const dataDir = mkdtempSync(join(tmpdir(), 'run-environment-'));
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
-  const cluster = { bootstrap: 'plain:1', securedBootstrap: 'secured:2', schemaRegistryUrl, dataDir } as ReadyCluster;
+  const cluster = {
+    bootstrap: 'plain:1',
+    securedBootstrap: 'secured:2',
+    schemaRegistryUrl,
+    dataDir,
+    ...more,
+  } as ReadyCluster;
   return { dataDir, env: bindCommandToCluster({ command: ['mvn'], env }, cluster, 3).env };
 }
 
@@ -41,4 +47,11 @@ test('highwater.cmd takes its paths from variables, so the code page cannot garb
   expect(batchFile.replaceAll(/%(\w+)%/g, (_, name: string) => env[name] ?? '')).toMatch(
     /^@"C:\\Users\\José\\node\.exe" ".+" %\*\r\n$/,
   );
+});
+
+test('the command’s “docker compose” reaches the temporary project, even if the shell names another', () => {
+  vi.stubEnv('COMPOSE_PROJECT_NAME', 'shop');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const composeVariables = { COMPOSE_PROJECT_NAME: 'highwater-1', COMPOSE_FILE: 'compose.yaml:isolation.yaml' };
+  expect(bind({}, null, { composeVariables }).env).toMatchObject(composeVariables);
 });

@@ -28,6 +28,6 @@ export function bindCommandToCluster(
     if (option !== undefined && !(name in optional)) throw new UsageError(`{${name}} has no value without ${option}`);
   }
   const built = buildCommand(command, { env, directory: null }, { ...values, ...optional });
-  const variables = { ...listInheritedVariables(), ...built.env };
+  const variables = { ...listInheritedVariables(), ...cluster.composeVariables, ...built.env };
   return { command: built.command, env: addHighwaterCommand(variables, cluster.dataDir, cliScript) };
 }

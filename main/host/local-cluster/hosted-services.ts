@@ -31,12 +31,18 @@ type HostedServicesOptions = {
   readonly readLinked: () => Promise<LinkedProject>;
 };
 
-type Loaded = { readonly manager: ServiceManager; readonly consent: ServiceConsent; close(): Promise<void> };
+type Loaded = {
+  readonly manager: ServiceManager;
+  readonly consent: ServiceConsent;
+  listComposeVariables(): Readonly<Record<string, string>>;
+  close(): Promise<void>;
+};
 
 export class HostedServices {
   readonly #options: HostedServicesOptions;
   #loading: Promise<Loaded> | null = null;
   #manager: ServiceManager | null = null;
+  #composeVariables: Readonly<Record<string, string>> = {};
   #phase: 'starting' | 'open' | 'closed' = 'starting';
 
   constructor(options: HostedServicesOptions) {
@@ -45,6 +51,11 @@ export class HostedServices {
 
   list(): DeclaredService[] {
     return this.#manager?.list() ?? [];
+  }
+
+  /** The variables that lead `docker compose` to the temporary project of `startWithConsent`, if it has one. */
+  get composeVariables(): Readonly<Record<string, string>> {
+    return this.#composeVariables;
   }
 
   findRunner(name: string): ServiceRunner | undefined {
@@ -75,7 +86,8 @@ export class HostedServices {
   async startWithConsent(confirm?: (question: RiskQuestion) => Promise<boolean>): Promise<void> {
     const services = this.ofLaunch;
     if (services.length === 0) return;
-    const { manager, consent } = await this.#load();
+    const { manager, consent, listComposeVariables } = await this.#load();
+    this.#composeVariables = listComposeVariables();
     const { isForDrill, allowsExternal = false } = this.#options.launch.containers ?? {};
     if (isForDrill === true) {
       const { requireIsolation } = await import('../services/require-isolation.ts');
@@ -229,6 +241,7 @@ export class HostedServices {
     };
     const manager = new ServiceManager({ site, consent, pushes, declare, onLine: launch.onServiceLine });
     this.#manager = manager;
-    return { manager, consent, close: () => manager.close().finally(() => site.close()) };
+    const { listComposeVariables } = site;
+    return { manager, consent, listComposeVariables, close: () => manager.close().finally(() => site.close()) };
   }
 }

@@ -43,9 +43,11 @@ const optionalPlaceholders = new Map([
   ['external', '--advertise'],
 ]);
 
-export function createLocalSite(
-  options: LocalSiteOptions,
-): ServiceSite & { declare(services: readonly ProjectService[]): void; close(): Promise<void> } {
+export function createLocalSite(options: LocalSiteOptions): ServiceSite & {
+  listComposeVariables(): Readonly<Record<string, string>>;
+  declare(services: readonly ProjectService[]): void;
+  close(): Promise<void>;
+} {
   const { runtime, supervisor, brokerScript } = options;
   const dataDir = options.directory.path;
   const listOwnPorts = () => supervisor.topology.brokers.flatMap(portsOf);
@@ -86,6 +88,7 @@ export function createLocalSite(
     valuesOf,
     createTemporaryFile: (name) => createTemporaryFile(runtime.disk, name),
     findInherited: async (service) => findCommandAddresses(service, listOwnPorts()),
+    listComposeVariables: () => composeVariables,
     declare: (services) => void (composeVariables = containers.listVariables(services)),
     async prepare({ name, command, directory, env, instances }) {
       if (!runtime.disk.isDirectory(directory))
