@@ -514,6 +514,7 @@ export const commands = {
         'DURATION',
         'ends the probe after this time, like 90s (default 5m); a longer time is filled with pairs of faults',
       ),
+      'allow-external': flagOption('accepts an inherited database or queue on another machine'),
       strict: flagOption('exits with 1 after a warning too, such as a replay, reordered results or an exit'),
       engine: engineOption,
       controllers: controllersOption,

@@ -120,6 +120,9 @@ async function drillTemporaryCluster(
   const { project, values, grownFrom, growsProject, names } = planTemporaryDrill(ofRun, command, criteria);
   if (command.length > 0)
     requireIsolatedCommand({
+      test: 'drill',
+      command,
+      hasRegistry: values['schema-registry'] === true || project?.cluster.schemaRegistry === true,
       env: pairsOption('env', values.env),
       firstPort: integerOption(parsed, 'port') ?? 0,
       brokerCount: integerOption({ values, positionals: [] }, 'brokers'),

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import type { SupervisorConnection } from '../../main/cluster/supervisor/control-client.ts';
 import type { InputOf } from '../../main/contract/contract.ts';
+import { describeExternalVariables } from '../../main/contract/declared-services.ts';
 import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import type { ProbePrinter } from '../../main/probe/report-text.ts';
 import type { ArgumentsOf } from './command-table.ts';
@@ -35,7 +36,14 @@ export async function probeService(
     locateClusterOfProject('probe', { values: selection, positionals: [] }),
   );
   try {
-    const { request: planned, obstacle } = await connection.request('probe.planService', { name });
+    const { request: planned, obstacle, external = [] } = await connection.request('probe.planService', { name });
+    const inherited = external.filter(({ variable }) => overrides.env?.[variable] === undefined);
+    if (inherited.length > 0 && values['allow-external'] !== true)
+      throw new ClusterError(
+        'NOT_PROBED',
+        describeExternalVariables(inherited, 'probe'),
+        'write the value out under "env" in the project file, or add --allow-external',
+      );
     const givesResults = values.check !== undefined || values.verify !== undefined;
     if (obstacle !== null && !(obstacle.option in values) && !(obstacle.option === 'out' && givesResults))
       throw new ClusterError('NOT_PROBED', obstacle.text, `you can also give it with --${obstacle.option}`);

@@ -92,10 +92,13 @@ export const isCleanStop = ({ code, signal }: Pick<DeclaredServiceExit, 'code' |
 /** A variable from which a service inherits the address of a database or a queue on another machine. */
 export type ExternalVariable = { readonly service: string; readonly variable: string };
 
-export function describeExternalVariables(external: readonly ExternalVariable[]): string {
+export function describeExternalVariables(
+  external: readonly ExternalVariable[],
+  test: 'drill' | 'probe' = 'drill',
+): string {
   const variables = formatList([...new Set(external.map(({ variable }) => variable))]);
   const services = formatList([...new Set(external.map(({ service }) => service))]);
-  return `The drill could change a database or a queue on another machine, whose address reaches ${services} through ${variables}.`;
+  return `The ${test} could change a database, a queue or a schema registry on another machine, whose address reaches ${services} through ${variables}.`;
 }
 
 export const missingAddressNote =

@@ -12,6 +12,7 @@ import {
   findPlanProblems,
   type ProgramPlan,
 } from '../../../main/drills/program-under-test/program-plan.ts';
+import { usesRegistryPlaceholder } from '../../../main/drills/program-under-test/placeholders.ts';
 import { renderProbeReportHtml } from '../../../main/probe/report-html.ts';
 import { ProbePrinter } from '../../../main/probe/report-text.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
@@ -85,9 +86,20 @@ async function probeCommand(
   if (parsed.values.cluster !== undefined || parsed.values.data !== undefined)
     throw new UsageError('--cluster and --data need --service, because a command is probed on a new cluster');
   const plan = planOf(parsed, command);
-  // A probe has no option that accepts a remote database, so it refuses only other brokers.
+  const project = plan.file === null ? null : readProject(nodeRuntime().disk, plan.file);
   try {
-    requireIsolatedCommand({ env: plan.env, firstPort: plan.port ?? 0, allowsExternal: true });
+    requireIsolatedCommand({
+      test: 'probe',
+      command,
+      env: plan.env,
+      firstPort: plan.port ?? 0,
+      allowsExternal: parsed.values['allow-external'] === true,
+      hasRegistry:
+        plan.schema !== null ||
+        plan.registryPort !== null ||
+        project?.cluster.schemaRegistry === true ||
+        usesRegistryPlaceholder(plan),
+    });
   } catch (error) {
     return reportOwnFailure(error);
   }
@@ -95,7 +107,6 @@ async function probeCommand(
   const partitions = choosePartitionCount(plan, integerOption(parsed, 'partitions'));
   const confirm = confirmOnTerminal(createStdioConsole(), 'cluster', parsed.values);
   const engine = engineOption(parsed);
-  const project = plan.file === null ? null : readProject(nodeRuntime().disk, plan.file);
   // A probe uses only the file's topics, schemas and seeds, so its broker settings cannot leak anything.
   await confirmReview(() => reviewCluster(null, project, engine), confirm, true);
   const controllers = integerOption(parsed, 'controllers');

@@ -2,6 +2,7 @@
 // time, on a dedicated cluster.
 
 import * as v from 'valibot';
+import type { ExternalVariable } from '../declared-services.ts';
 import {
   deliveryGuarantees,
   probeRecordLengthMax,
@@ -81,6 +82,8 @@ export type ServiceProbePlan = {
   readonly request: v.InferOutput<(typeof probeEndpointInputs)['probe.start']> & Record<'from' | 'to', string[]>;
   /** The reason why the request is incomplete, with the option of `highwater probe` that would complete it. */
   readonly obstacle: { readonly text: string; readonly option: 'in' | 'out' | 'send' | 'record' | 'schema' } | null;
+  /** The inherited addresses of other machines, which the user must accept before the start. */
+  readonly external?: readonly ExternalVariable[];
 };
 
 export type ProbeEndpointOutputs = {

@@ -202,15 +202,19 @@ export class HostedServices {
         `you have not accepted the commands of ${name}`,
         'start or restart the service once, which asks you',
       );
-    await manager.requireOwnCluster([service]);
+    const { listExternal, requireIsolation } = await import('../services/require-isolation.ts');
+    const found = await manager.findInherited([service]);
+    requireIsolation(found, { allowsExternal: true });
+    const external = listExternal(found);
     const { declaredServices, topics } = supervisor.view.view();
     const seen = declaredServices?.find((each) => each.name === name) ?? { readTopics: [], writtenTopics: [] };
-    return planServiceProbe(handlers(), {
+    const plan = await planServiceProbe(handlers(), {
       project,
       service,
       seen,
       existingTopics: new Set(topics.map(({ topic }) => topic)),
     });
+    return { ...plan, ...(external.length > 0 && { external }) };
   }
 
   #load(): Promise<Loaded> {

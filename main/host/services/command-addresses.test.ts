@@ -53,3 +53,17 @@ test('a folder named .env is ignored', () => {
   mkdirSync(dotEnv);
   expect(find()).toEqual([]);
 });
+
+test.each([
+  ['set -a; . ./.env; exec node a.js', true],
+  ['source .env && node a.js', true],
+  ['export $(cat .env | xargs); node a.js', true],
+  ['. ./.env; export KAFKA_BOOTSTRAP_SERVERS={bootstrap}; node a.js', false],
+  ['. ./.env.test; node a.js', false],
+  ['node --env-file .env a.js', false],
+])('the .env of the command %j replaces Highwater’s address: %s', (command, expected) => {
+  const { dotEnv } = setUp({});
+  writeFileSync(dotEnv, 'KAFKA_BOOTSTRAP_SERVERS=localhost:9092');
+  const found = findCommandAddresses({ command, env: {}, directory: dirname(dotEnv) }, []);
+  expect(found.some(({ form }) => form === 'sourced')).toBe(expected);
+});

@@ -1,11 +1,12 @@
 // Finds the addresses that a command of this machine inherits from the shell, or would load from a `.env` file.
 
+import { resolve } from 'node:path';
 import { addAddressVariables } from '../../drills/program-under-test/address-variables.ts';
 import type { CommandService } from '../../project/project.ts';
 import { listInheritedVariables } from '../../runtime/node/cluster-environment.ts';
 import { readDotEnv } from '../../runtime/node/dot-env.ts';
 import { listOwnHosts } from '../../runtime/node/own-hosts.ts';
-import { findInheritedAddresses, type InheritedAddress } from './inherited-addresses.ts';
+import { findInheritedAddresses, type InheritedAddress, type Surroundings } from './inherited-addresses.ts';
 import { parseAddresses } from './parse-addresses.ts';
 
 type Variables = Readonly<Record<string, string | undefined>>;
@@ -17,21 +18,50 @@ const isForContainers = (value = ''): boolean =>
 const omit = (variables: Variables, isOmitted: (name: string, value: string | undefined) => boolean): Variables =>
   Object.fromEntries(Object.entries(variables).filter(([name, value]) => !isOmitted(name, value)));
 
-/** `ownPorts` are those of the cluster's brokers. */
+/** Matches `. ./.env`, `source .env` and `export $(cat .env)`, which replace the variables that the process already has. */
+const sourcedFile =
+  /(?:(?:^|[\s;&|(])(?:\.|source)\s+|\$\((?:cat|grep|xargs|<)[^)]*?)["']?((?<![\w./-])(?:[\w./-]*\/)?)\.env(?![\w.-])/g;
+
+const describeSurroundings = (ownPorts: readonly number[]): Surroundings => ({
+  isOwnBroker: ({ port }, isLocal) => isLocal && ownPorts.includes(port),
+  localHosts: new Set(listOwnHosts()),
+});
+
+const readOwnDotEnv = (directory: string): Variables =>
+  omit(readDotEnv(directory), (_, value) => isForContainers(value));
+
+/** Leaves out the variables that the command sets again afterwards. */
+function readSourced(command: CommandService['command'], directory: string): Variables {
+  const text = [command].flat().join(' ');
+  const entries = text.matchAll(sourcedFile).flatMap(({ 1: folder = '', index }) => {
+    const isSetLater = (name: string): boolean => new RegExp(`\\b${RegExp.escape(name)}=`).test(text.slice(index));
+    return Object.entries(omit(readOwnDotEnv(resolve(directory, folder)), isSetLater));
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Lists the variables of a folder's `.env` that name other brokers, even if the process's own variables override them. */
+export const listDotEnvBrokers = (directory: string, ownPorts: readonly number[]): string[] =>
+  findInheritedAddresses(readOwnDotEnv(directory), describeSurroundings(ownPorts)).flatMap(({ kind, variable }) =>
+    kind === 'brokers' ? variable : [],
+  );
+
+/** `ownPorts` are those of the cluster's brokers. With `hasRegistry`, Highwater sets the variables of the schema registry. */
 export function findCommandAddresses(
-  { env, inheritedEnv = {}, directory }: Pick<CommandService, 'env' | 'inheritedEnv' | 'directory'>,
+  service: Pick<CommandService, 'env' | 'inheritedEnv' | 'directory'> & Partial<Pick<CommandService, 'command'>>,
   ownPorts: readonly number[],
+  { hasRegistry = false } = {},
 ): InheritedAddress[] {
-  const chosen = addAddressVariables(env, { bootstrap: '{bootstrap}' });
+  const { env, inheritedEnv = {}, directory, command = [] } = service;
+  const chosen = addAddressVariables(env, { bootstrap: '{bootstrap}', ...(hasRegistry && { registry: '{registry}' }) });
+  const sourced = readSourced(command, directory);
   // Libraries such as dotenv load this file, and let the process's own variables win.
-  const ofFile = omit(readDotEnv(directory), (_, value) => isForContainers(value));
-  const inherited = omit({ ...ofFile, ...listInheritedVariables() }, (name) => Object.hasOwn(chosen, name));
+  const inherited = omit({ ...readOwnDotEnv(directory), ...listInheritedVariables() }, (name) =>
+    Object.hasOwn(chosen, name),
+  );
   const expanded = omit(env, (name) => !Object.hasOwn(inheritedEnv, name));
-  return findInheritedAddresses(
-    { ...inherited, ...expanded },
-    {
-      isOwnBroker: ({ port }, isLocal) => isLocal && ownPorts.includes(port),
-      localHosts: new Set(listOwnHosts()),
-    },
+  const found = findInheritedAddresses({ ...inherited, ...expanded, ...sourced }, describeSurroundings(ownPorts));
+  return found.map((each) =>
+    Object.hasOwn(sourced, each.variable) ? Object.assign(each, { form: each.form ?? 'sourced' }) : each,
   );
 }

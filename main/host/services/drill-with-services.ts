@@ -9,7 +9,7 @@ import type { DeclaredServiceView } from '../../contract/service-views.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { mayStartTraffic, type JudgedService } from './judge-traffic.ts';
+import { describeTrafficWait, mayStartTraffic, trafficTimeoutNote, type JudgedService } from './judge-traffic.ts';
 import { listBrokerRefusals, listExternal, requireIsolation, type ServiceAddress } from './require-isolation.ts';
 import type { ServiceManager } from './service-manager.ts';
 
@@ -49,9 +49,14 @@ export async function planWithServices(manager: ServiceManager, plan: ServiceDri
   const accepted = needed.filter((name) => manager.isAccepted(name));
   const found = await findAddresses(manager, needed);
   const external = listExternal(found);
+  // A drill runs the services as they were last applied, so an edit of the file alone changes nothing.
+  const refusals = listBrokerRefusals(found).map(
+    (each) =>
+      `${each.replace(/\.?$/, '.')} After you edit the file, apply it with Apply in the app, or with “highwater apply”.`,
+  );
   return {
     ...plan,
-    obstacles: [...plan.obstacles, ...listBrokerRefusals(found)],
+    obstacles: [...plan.obstacles, ...refusals],
     readers: [...(plan.readers ?? []), ...accepted.filter((name) => !plan.drill.criteria.traffic?.includes(name))],
     stopped: { accepted, unaccepted: needed.filter((name) => !accepted.includes(name)) },
     ...(external.length > 0 && { external }),
@@ -84,10 +89,22 @@ async function waitForReader(
 ): Promise<boolean> {
   const { clock, manager } = setting;
   const startMs = clock.monotonicMs();
-  const isDue = (): boolean => mayStartTraffic(listJudged(setting, names), clock.monotonicMs() - startMs);
-  if (!isDue()) for (const name of traffic) manager.note(name, 'Waiting until a service reads from this cluster…');
-  while (!ended.aborted && !isDue()) await pause(clock, trafficPollMs);
-  return !ended.aborted;
+  const active = manager.list().flatMap((each) => (isServiceActive(each) ? each.name : []));
+  const dotEnvBrokers = manager.listDotEnvBrokers([...active, ...traffic]);
+  let lastNote = '';
+  const note = (text: string): void => {
+    if (text !== lastNote) for (const name of traffic) manager.note(name, text);
+    lastNote = text;
+  };
+  for (; !ended.aborted; await pause(clock, trafficPollMs)) {
+    const judged = listJudged(setting, names);
+    if (mayStartTraffic(judged, clock.monotonicMs() - startMs, dotEnvBrokers)) {
+      if (!mayStartTraffic(judged, 0, dotEnvBrokers)) note(trafficTimeoutNote);
+      return true;
+    }
+    note(describeTrafficWait(judged, dotEnvBrokers));
+  }
+  return false;
 }
 
 export async function runDrillWithServices(

@@ -22,6 +22,11 @@ test.each([
   'BOOTSTRAP_SERVERS=SASL_SSL://a.example:9093',
   'BROKERS=a.example:9094',
   'EVENTS=a.example:9092',
+  'KAFKA=a.example:9093',
+  'KAFKA_CONNECTION=a.example:9094',
+  'BOOTSTRAP=a.example:9093',
+  'JAVA_TOOL_OPTIONS=-Xmx1g -Dspring.kafka.bootstrap-servers=a.example:9093',
+  'SPRING_APPLICATION_JSON={"spring":{"kafka":{"bootstrap-servers":["a.example:9093"]}}}',
 ])('%s names the brokers of another cluster', (line) => expect(classify(line)).toBe('brokers'));
 
 test.each([
@@ -35,6 +40,18 @@ test.each([
   'ConnectionStrings__Shop=Server=tcp:db.example,1433;Database=shop',
   'CONNECTION=host=10.0.0.5 dbname=shop',
   'PGHOST=staging',
+  'DATABASE_URL=ecto://shop:secret@db.example/shop',
+  'DATABASE_URL=postgresql:///shop?host=db.example',
+  'DSN=mysql:host=db.example;dbname=shop',
+  'RDS_HOSTNAME=db.example',
+  'SQL_HOST=db.example',
+  'DB_HOST_WRITE=db.example',
+  'SUPABASE_URL=https://shop.example',
+  'ES_URL=https://search.example',
+  'ConnectionStrings__Redis=cache.example:6380,password=secret,ssl=True',
+  'BROKER_URL=pyamqp://guest@queue.example//',
+  'BUS=Endpoint=sb://bus.example/;SharedAccessKeyName=a;SharedAccessKey=b',
+  'SCHEMA_REGISTRY_URL=https://registry.example',
   'REDIS_ADDR=cache.example:6379',
   'CELERY_BROKER_URL=amqps://queue.example',
   'MQTT_BROKERS=queue.example:1883',
@@ -64,6 +81,10 @@ test.each([
   'REDIS_URL=redis://:secret@[::1]:6379',
   'DB_HOST=host.docker.internal',
   'DB_NAME=shop.example',
+  'DB_SERVER_TYPE=postgres',
+  'DB_CONNECTION=mysql',
+  'KAFKA_CONNECT=connect.example:8083',
+  'MAVEN_OPTS=-Dhttps.proxyHost=proxy.example -Dmaven.repo.remote=https://repo.example',
   'PGHOST=/var/run/postgresql',
   'HTTPS_PROXY=http://proxy.example:9092',
   'no_proxy=kafka:9092',
@@ -84,7 +105,8 @@ test('a host takes its port from the variable beside it', () => {
 });
 
 test('a refusal has the line that overrides the variables', () => {
-  expect(describeForeignBrokers('billing', ['A', 'B'])).toContain("env: { A: '{bootstrap}', B: '{bootstrap}' }");
+  const found = findInheritedAddresses({ A: 'a.example:9092', B: 'a.example:9092' }, surroundings);
+  expect(describeForeignBrokers('billing', found)).toContain("env: { A: '{bootstrap}', B: '{bootstrap}' }");
 });
 
 test('no value throws, and no password hides the host behind it', async () => {
@@ -95,4 +117,12 @@ test('no value throws, and no password hides the host behind it', async () => {
     expect(classify(`STORE=mysql://localhost:x${secret}@db.example/shop`)).toBe('database');
   });
   await fc.assert(property, { seed: 1, numRuns: 1000 });
+});
+
+test.each([
+  [{ KAFKA_HOST: 'a.example' }, 'holds only a host'],
+  [{ JAVA_OPTS: '-Dbootstrap.servers=a.example:9092' }, 'Write out the settings'],
+])('the advice for %j does not set the variable to the list of brokers', (variables, advice) => {
+  const text = describeForeignBrokers('billing', findInheritedAddresses(variables, surroundings));
+  expect([text.includes(advice), text.includes('env: {')]).toEqual([true, false]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mayStartTraffic, unknownReaderWaitMs } from './judge-traffic.ts';
+import { describeTrafficWait, mayStartTraffic, unknownReaderWaitMs } from './judge-traffic.ts';
 
 const silent = { hasConnected: false, isReader: false, isActive: true };
 const writer = { ...silent, hasConnected: true };
@@ -14,4 +14,12 @@ test.each([
   ['only a service that has failed', [{ ...silent, isActive: false }], false, false],
 ])('decides when the traffic starts beside %s', (_, judged, atOnce, later) => {
   expect([mayStartTraffic(judged, 0), mayStartTraffic(judged, unknownReaderWaitMs)]).toEqual([atOnce, later]);
+});
+
+test('other brokers in a .env keep the traffic waiting until a service has connected, and its note names them', () => {
+  const mayStart = (judged: (typeof silent)[]) => mayStartTraffic(judged, unknownReaderWaitMs, ['BROKERS']);
+  expect([mayStart([silent]), mayStart([silent, writer])]).toEqual([false, true]);
+  expect(describeTrafficWait([silent], ['BROKERS'])).toContain('other brokers in BROKERS');
+  expect(describeTrafficWait([silent], [])).toContain('a minute');
+  expect(describeTrafficWait([absentReader], [])).not.toContain('a minute');
 });

@@ -18,7 +18,7 @@ import { nodeProgramLauncher } from '../../runtime/node/node-programs.ts';
 import { replaceShell } from '../../runtime/node/replace-shell.ts';
 import { shellCommand } from '../../runtime/node/spawn-command.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
-import { findCommandAddresses } from './command-addresses.ts';
+import { findCommandAddresses, listDotEnvBrokers } from './command-addresses.ts';
 import { findComposeUp, findProjectEscape } from './compose/compose-command.ts';
 import { ContainerSite } from './compose/container-site.ts';
 import { toCommandText } from './compose/find-port-user.ts';
@@ -87,7 +87,9 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & {
     containers,
     valuesOf,
     createTemporaryFile: (name) => createTemporaryFile(runtime.disk, name),
-    findInherited: async (service) => findCommandAddresses(service, listOwnPorts()),
+    findInherited: async (service) =>
+      findCommandAddresses(service, listOwnPorts(), { hasRegistry: Boolean(supervisor.view.facts.schemaRegistryUrl) }),
+    listDotEnvBrokers: ({ directory }) => listDotEnvBrokers(directory, listOwnPorts()),
     listComposeVariables: () => composeVariables,
     declare: (services) => void (composeVariables = containers.listVariables(services)),
     async prepare({ name, command, directory, env, instances }) {

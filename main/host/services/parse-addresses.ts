@@ -8,6 +8,7 @@ export type ParsedAddresses = { readonly scheme: string | null; readonly address
 
 /** A longer value is a certificate or a document, and no address. */
 const valueLengthMax = 4096;
+const settingsLengthMax = 65_536;
 const hostAndPort = /^(?:\[([\da-f:.]+)\]|(\w[\w.-]*))(?::(\d{1,5}))?$/i;
 const schemePrefix = /^([a-z][\w+.-]*(?::[a-z][\w+.-]*)*):\/\//i;
 
@@ -33,16 +34,18 @@ function parseUrl(value: string): ParsedAddresses | null {
   const [beforeQuery = ''] = rest.split(/\?\w+=/);
   const authority = hasLogin ? rest.slice(beforeQuery.lastIndexOf('@') + 1) : rest;
   const [hosts = ''] = authority.split(/[/?#;\\]/);
-  return { scheme: scheme.toLowerCase(), addresses: parseHosts(hosts) ?? [] };
+  // For libpq, a host in the query replaces that of the URL.
+  const [, queried = ''] = /[?&]host(?:addr)?=([^&#]+)/.exec(rest) ?? [];
+  return { scheme: scheme.toLowerCase(), addresses: [hosts, queried].flatMap((each) => parseHosts(each) ?? []) };
 }
 
-/** Reads the forms of Go's MySQL driver, of Oracle's JDBC driver, and of libpq and ADO.NET. */
+/** Reads the forms of Go's MySQL driver, of Oracle's JDBC driver, and of libpq, PDO and ADO.NET. */
 function parseConnectionString(value: string): ParsedAddresses | null {
-  const namesDatabase = /(?:^|[;\s])(?:dbname|database|initial catalog)\s*=/i.test(value);
+  const namesDatabase = /(?:^|[;\s:])(?:dbname|database|initial catalog)\s*=/i.test(value);
   const [, host] =
     /@tcp\(([^)]+)\)\//.exec(value) ??
     /^jdbc:oracle:\w+:[^@]*@(?:\/\/)?([\w.-]+)/i.exec(value) ??
-    (namesDatabase ? /(?:^|[;\s])(?:host|server|data source)\s*=\s*(?:tcp:)?([\w.:[\]-]+)/i.exec(value) : null) ??
+    (namesDatabase ? /(?:^|^\w+:|[;\s])(?:host|server|data source)\s*=\s*(?:tcp:)?([\w.:[\]-]+)/i.exec(value) : null) ??
     [];
   return host === undefined ? null : { scheme: 'jdbc', addresses: parseHosts(host) ?? [] };
 }
@@ -51,8 +54,27 @@ function parseConnectionString(value: string): ParsedAddresses | null {
 export function parseAddresses(text: string): ParsedAddresses | null {
   if (text.length > valueLengthMax) return null;
   const value = text.trim();
-  const parsed = parseConnectionString(value) ?? parseUrl(value);
+  const parsed = parseConnectionString(value) ?? parseUrl(value.replace(/^Endpoint=/i, ''));
   if (parsed !== null) return parsed;
-  const addresses = parseHosts(value);
+  // StackExchange.Redis lists its options after the hosts.
+  const addresses = parseHosts(value.replace(/,\s*\w+=.*/s, ''));
   return addresses === null ? null : { scheme: null, addresses };
+}
+
+function flatten(value: unknown, path: string): [string, string][] {
+  if (typeof value === 'string') return [[path, value]];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, each]) => flatten(each, `${path}.${key}`));
+}
+
+/** Returns the settings inside a value, which are a JSON object or options such as `-Dname=value`. */
+export function parseSettings(text: string): Record<string, string> {
+  if (text.length > settingsLengthMax) return {};
+  const options = text.matchAll(/(?:^|\s)["']?(?:-D|--)([\w.-]+)=["']?([^\s"']+)/g);
+  if (!/^\s*\{/.test(text)) return Object.fromEntries(options.map(([, name = '', value = '']) => [name, value]));
+  try {
+    return Object.fromEntries(flatten(JSON.parse(text), ''));
+  } catch {
+    return {};
+  }
 }

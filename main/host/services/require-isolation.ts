@@ -12,12 +12,7 @@ export function listBrokerRefusals(found: readonly ServiceAddress[]): string[] {
     found.filter(({ kind }) => kind === 'brokers'),
     ({ service }) => service,
   );
-  return [...byService].map(([service, own]) =>
-    describeForeignBrokers(
-      service,
-      own.map(({ variable }) => variable),
-    ),
-  );
+  return [...byService].map(([service, own]) => describeForeignBrokers(service, own));
 }
 
 export const listExternal = (found: readonly ServiceAddress[]) =>

@@ -240,7 +240,9 @@ test('a drill needs consent to an inherited database, which does not admit other
   await expect(drill(false)).rejects.toThrow(/DATABASE_URL.*--allow-external/);
   await expect(drill(true)).rejects.toThrow('began');
   inherited.set('load', [{ variable: 'BROKERS', kind: 'brokers' }]);
-  expect((await planWithServices(manager, plan)).obstacles).toEqual([expect.stringContaining('load would inherit')]);
+  expect((await planWithServices(manager, plan)).obstacles).toEqual([
+    expect.stringMatching(/^load would inherit.*Apply/),
+  ]);
   await expect(drill(true)).rejects.toThrow('load would inherit');
   expect(starts).toEqual(['a#1']);
 });

@@ -142,6 +142,16 @@ export class ServiceManager {
     return (await Promise.all(found)).flat();
   }
 
+  /** Lists the variables that name other brokers in the `.env` files of the named commands. */
+  listDotEnvBrokers(names: readonly string[]): string[] {
+    const found = this.definitions.flatMap((each) =>
+      each.compose === undefined && names.includes(each.name)
+        ? (this.#options.site.listDotEnvBrokers?.(each) ?? [])
+        : [],
+    );
+    return [...new Set(found)];
+  }
+
   /** Adds a sentence of Highwater's to the output of a service. */
   note(name: string, text: string): void {
     this.#print(name, 1, 'note', text);
@@ -212,7 +222,7 @@ export class ServiceManager {
     this.#output.flush();
   }
 
-  /** Only a drill asks about databases, because it kills a service in the middle of its writes. */
+  /** Only a drill or a probe asks about databases, because it kills a service in the middle of its writes. */
   async requireOwnCluster(services: readonly ProjectService[]): Promise<void> {
     requireIsolation(await this.findInherited(services), { allowsExternal: true });
   }

@@ -16,6 +16,8 @@ export type ServiceSite = {
   prepare(service: CommandService): Promise<readonly string[]>;
   /** Absent on a site whose programs inherit no variables. */
   findInherited?(service: CommandService): Promise<readonly InheritedAddress[]>;
+  /** Lists the variables of the service's `.env` that name other brokers, even if they are overridden. */
+  listDotEnvBrokers?(service: CommandService): readonly string[];
   /** Absent on a site that cannot run containers. */
   readonly containers?: Pick<ContainerSite, 'prepare' | 'findInherited' | 'listReplaced' | 'allowReplacing'>;
   /** With `isOutside`, the values are for a command that runs on this machine, beside the instance's container. */

@@ -47,9 +47,15 @@ function describeSurroundings({ whole, roles, ownPorts }: AddressFacts, service:
   ]);
   const inProject = new Set(containerNames.map((name) => name.toLowerCase()));
   const machineNames = service.extra_hosts.flatMap((each) => /^(.+)[=:]host-gateway$/.exec(each)?.[1] ?? []);
+  // The old names of a replaced schema registry lead to the cluster's own.
+  const otherReplaced = Object.entries(whole.services).flatMap(([name, each]) =>
+    (roles.replaced.get(name) ?? 'broker') === 'broker'
+      ? []
+      : [name, each.container_name ?? name, each.hostname ?? name],
+  );
   const { brokers } = listVisibleAddresses(roles, service.network_mode);
   return {
-    localHosts: inProject.union(new Set(machineNames)),
+    localHosts: new Set([...inProject, ...machineNames, ...otherReplaced]),
     isOwnBroker: ({ host, port }, isLocal) =>
       inProject.has(host) ||
       brokers.some((each) => each.host.toLowerCase() === host && each.port === port) ||
@@ -91,7 +97,7 @@ export function findContainerAddresses(entry: ComposeService, facts: AddressFact
     inherited.push(...overridable);
     for (const { kind, variable } of fixed)
       if (kind === 'database') inherited.push({ kind, variable: isOwn ? variable : `${variable} of ${name}` });
-    const [ofEnv, ofFiles] = [listBrokerNames(overridable), listBrokerNames(fixed)];
+    const [ofEnv, ofFiles] = [overridable.filter(({ kind }) => kind === 'brokers'), listBrokerNames(fixed)];
     if (ofEnv.length > 0) refusals.push(describeForeignBrokers(entry.name, ofEnv));
     if (ofFiles.length > 0)
       refusals.push(

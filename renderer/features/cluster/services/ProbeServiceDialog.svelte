@@ -1,6 +1,7 @@
 <!-- Confirms the probe of a declared service, whose settings come from the project file and from the cluster. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { describeExternalVariables } from '../../../../main/contract/declared-services.ts';
   import type { ServiceProbePlan } from '../../../../main/contract/endpoints/probes.ts';
   import { formatList } from '../../../../main/core/text/format.ts';
   import { getPage } from '../../../state/context.ts';
@@ -62,6 +63,9 @@
         It runs further copies of {name} on a temporary cluster. They use the same files and databases, which get the
         results of these test records.
       </p>
+      {#if plan.value.external}
+        <FormWarning>{describeExternalVariables(plan.value.external, 'probe')}</FormWarning>
+      {/if}
     {/if}
     {#snippet before()}
       <Button look="link" onclick={() => router.go('drills', ['probe'])}>Set it up by hand</Button>
