@@ -16,6 +16,8 @@ export type EnvContext = {
 /** A variable without a value takes that of the shell. */
 type WrittenVariable = { readonly key: string | number; readonly name: string; readonly value: string | null };
 
+const placeholderName = /^(?:bootstrap|registry|port|instance|data|secured|external)$/;
+
 const isList = (env: FileEnv): env is readonly string[] => Array.isArray(env);
 
 export function listWrittenVariables(env: FileEnv = {}): WrittenVariable[] {
@@ -50,7 +52,9 @@ export function loadServiceEnv(
       env.set(name, text);
       if (isInherited) inherited.set(name, value);
       for (const each of missing) {
-        if (each.isRequired) problem(key, `needs the variable ${each.name}, which has no value`);
+        if (placeholderName.test(each.name))
+          problem(key, `\${${each.name}} is a variable that is not set; did you mean {${each.name}}?`);
+        else if (each.isRequired) problem(key, `needs the variable ${each.name}, which has no value`);
         else warning(key, `${name} uses the variable ${each.name}, which is not set, and so counts as empty`);
       }
       for (const [, bare = ''] of value.matchAll(/(?<!\$)\$([A-Z][A-Z\d_]+)\b/g))

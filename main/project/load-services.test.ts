@@ -76,6 +76,7 @@ test('a variable that is empty or not expanded by mistake gets a warning', () =>
 test.each([
   ["command: a\nenv: { A: '{brokers}' }", 'did you mean {bootstrap}?'],
   ["command: a\nenv: ['A={schema_registry_url}']", 'did you mean {registry}?'],
+  ["command: a\nenv: { A: '${bootstrap}' }", 'did you mean {bootstrap}?'],
   ['command: a {boostrap}', 'did you mean {bootstrap}?'],
   ["command: a\ncheck: [b, '{PORT}']", 'did you mean {port}?'],
   ['command: a\nenv:\n  A: {bootstrap}', "quotes, as in '{bootstrap}'"],

@@ -47,6 +47,10 @@ export function describeIsolation(name: string, written: ComposeConfig, isolated
     if (folder === null || now === undefined) continue;
     folders[now.read_only === true ? 'protected' : now.source === mount.source ? 'writable' : 'emptied'].push(folder);
   }
+  // Even a read-only mount lets a container use a socket.
+  const sockets = after.volumes.flatMap(({ type, source = '' }) =>
+    type === 'bind' && source.endsWith('.sock') ? source : [],
+  );
   const dropped = before.ports
     .filter((port) => !after.ports.includes(port))
     .flatMap(({ published }) => published ?? []);
@@ -54,6 +58,7 @@ export function describeIsolation(name: string, written: ComposeConfig, isolated
     [folders.writable, (list) => `${name} can write to your own ${list}.`],
     [folders.emptied, (list) => `${name} gets an empty volume in the place of ${list}.`],
     [folders.protected, (list) => `${name} can only read ${list}.`],
+    [sockets, (list) => `${name} can use your own ${list}, and so reach beyond the temporary project.`],
     [dropped, (list) => `${name} does not publish port ${list}, which no service or check needs.`],
   ];
   return sentences.flatMap(([items, describe]) => (items.length === 0 ? [] : describe(formatList(items.map(String)))));

@@ -69,6 +69,11 @@ describe('folders', () => {
     expect(output()).toContain('orders can write to your own /shop/src.');
   });
 
+  test('the start names a socket that a dependency keeps', async () => {
+    const { output } = await startTemporary(orders, { db: { ...database, volumes: [bind('engine.sock', '/a.sock')] } });
+    expect(output().join()).toContain('db can use your own /shop/engine.sock');
+  });
+
   test('the option restores the mounts, unless the user’s running container writes to them', async () => {
     const db = { ...database, volumes: [bind('pgdata', '/data')] };
     const allowed = await startTemporary(orders, { db }, { allowsExternal: true });
