@@ -52,7 +52,7 @@ export async function planWithServices(manager: ServiceManager, plan: ServiceDri
   // A drill runs the services as they were last applied, so an edit of the file alone changes nothing.
   const refusals = listBrokerRefusals(found).map(
     (each) =>
-      `${each.replace(/\.?$/, '.')} After you edit the file, apply it with Apply in the app, or with “highwater apply”.`,
+      `${each.replace(/\.?$/, '.')} After you edit the file, choose Apply in the app, or start the cluster again.`,
   );
   return {
     ...plan,

@@ -228,6 +228,13 @@ test('no service starts if one would inherit the brokers of another cluster', as
   expect(starts).toEqual([]);
 });
 
+test('the refusal of a start of all services also names the traffic', async () => {
+  const { inherited, acceptAndStart } = setUp();
+  for (const name of ['a', 'b', 'load']) inherited.set(name, [{ variable: 'BROKERS', kind: 'brokers' }]);
+  const services = 'a: { command: a }, b: { command: b }, load: { command: load, traffic: true }';
+  await expect(acceptAndStart(services)).rejects.toThrow(/^a would.*\nb would.*\nload would/);
+});
+
 test('a drill needs consent to an inherited database, which does not admit other brokers', async () => {
   const { manager, pushes, clock, inherited, starts, acceptAndStart, settle } = setUp();
   inherited.set('a', [{ variable: 'DATABASE_URL', kind: 'database' }]);

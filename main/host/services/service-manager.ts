@@ -114,7 +114,10 @@ export class ServiceManager {
     const named = selectByName(services, names);
     const { consent, site } = this.#options;
     const wanted = names === undefined ? named.filter(({ isTraffic }) => !isTraffic) : named;
-    await this.requireOwnCluster(wanted);
+    // A fault of the traffic alone blocks no start, but a refusal names it too, so that one edit can fix everything.
+    const found = await this.findInherited(named);
+    if (found.some(({ kind, service }) => kind === 'brokers' && namesOf(wanted).includes(service)))
+      requireIsolation(found, { allowsExternal: true });
     const inContainers = named.filter(isComposeService);
     const replaced =
       inContainers.length === 0 ? [] : ((await site.containers?.listReplaced(inContainers, services)) ?? []);
