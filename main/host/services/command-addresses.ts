@@ -48,7 +48,9 @@ export const listDotEnvBrokers = (directory: string, ownPorts: readonly number[]
 
 /** `ownPorts` are those of the cluster's brokers. With `hasRegistry`, Highwater sets the variables of the schema registry. */
 export function findCommandAddresses(
-  service: Pick<CommandService, 'env' | 'inheritedEnv' | 'directory'> & Partial<Pick<CommandService, 'command'>>,
+  service: Pick<CommandService, 'env' | 'inheritedEnv' | 'directory'> & {
+    readonly command?: CommandService['command'] | undefined;
+  },
   ownPorts: readonly number[],
   { hasRegistry = false } = {},
 ): InheritedAddress[] {
