@@ -502,10 +502,7 @@ export const commands = {
     ],
     options: {
       service: valueOption('NAME', 'the declared service to probe, in place of a command'),
-      cluster: valueOption(
-        'NAME',
-        "the cluster of that service (default: $HIGHWATER_CLUSTER, or this folder's project)",
-      ),
+      cluster: valueOption('NAME', "that service's cluster (default: $HIGHWATER_CLUSTER, or this folder's project)"),
       data: valueOption('DIR', 'the data directory of that cluster'),
       in: repeatableOption('TOPIC', 'a topic that the program reads'),
       out: repeatableOption('TOPIC', 'a topic that the program writes'),

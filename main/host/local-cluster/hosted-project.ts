@@ -10,6 +10,7 @@ import type { ClusterDirectory } from '../../cluster/supervisor/cluster-director
 import { brokerEndpoints } from '../../cluster/supervisor/topology.ts';
 import type { Supervisor } from '../../cluster/supervisor/supervisor.ts';
 import type { ProgramSetup } from '../../drills/running/drill-environment.ts';
+import { listInheritedVariables } from '../../runtime/node/cluster-environment.ts';
 import { readDotEnv } from '../../runtime/node/dot-env.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { ProjectStartOptions } from '../../project/project-launch.ts';
@@ -169,7 +170,7 @@ export class HostedProject {
     return {
       registry: () => this.#options.registry.handlers,
       createTemporaryFile: (name) => createTemporaryFile(this.#options.runtime.disk, name),
-      listInherited: ({ directory }) => [process.env, readDotEnv(directory ?? '.')],
+      listInherited: ({ directory }) => [listInheritedVariables(), readDotEnv(directory ?? '.')],
       readVariables: async (plan) =>
         (await import('../../project/program-variables.ts')).readProgramVariables(this.#options.runtime.disk, plan),
       prepare: async (plan) => {
