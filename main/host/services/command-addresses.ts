@@ -1,6 +1,5 @@
 // Finds the addresses that a command of this machine inherits from the shell, or would load from a `.env` file.
 
-import { resolve } from 'node:path';
 import { addAddressVariables } from '../../drills/program-under-test/address-variables.ts';
 import type { CommandService } from '../../project/project.ts';
 import { listInheritedVariables } from '../../runtime/node/cluster-environment.ts';
@@ -27,15 +26,15 @@ const describeSurroundings = (ownPorts: readonly number[]): Surroundings => ({
   localHosts: new Set(listOwnHosts()),
 });
 
-const readOwnDotEnv = (directory: string): Variables =>
-  omit(readDotEnv(directory), (_, value) => isForContainers(value));
+const readOwnDotEnv = (...folders: string[]): Variables =>
+  omit(readDotEnv(...folders), (_, value) => isForContainers(value));
 
 /** Leaves out the variables that the command sets again afterwards. */
 function readSourced(command: CommandService['command'], directory: string): Variables {
   const text = [command].flat().join(' ');
   const entries = text.matchAll(sourcedFile).flatMap(({ 1: folder = '', index }) => {
     const isSetLater = (name: string): boolean => new RegExp(`\\b${RegExp.escape(name)}=`).test(text.slice(index));
-    return Object.entries(omit(readOwnDotEnv(resolve(directory, folder)), isSetLater));
+    return Object.entries(omit(readOwnDotEnv(directory, folder), isSetLater));
   });
   return Object.fromEntries(entries);
 }
