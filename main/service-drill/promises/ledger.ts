@@ -63,21 +63,18 @@ function listEntries(log: InputLog, partition: PartitionHistory, usesCommits: bo
 }
 
 /** Returns for each failure of the service the time at which it had passed the mark, and Infinity if there is none. */
-function listEndsMs(timeline: Timeline, service: ServiceHistory, entries: readonly Entry[]): number[] {
+function listEndsMs(timeline: Timeline, service: ServiceHistory, logs: readonly (readonly Entry[])[]): number[] {
   return timeline.failures.map((_, failure) => {
     const mark = timeline.marks.find((each) => each.failure === failure);
     if (!strikes(timeline, failure, service)) return -Infinity;
     if (mark === undefined) return Infinity;
     if (listUnpassed(timeline, service, mark, mark.untilMs).length > 0) return mark.untilMs;
-    const isBefore = ({ log, offset }: Entry): boolean =>
-      offset < (mark.offsets[partitionName(log.topic, log.partition)] ?? 0);
-    return largestOf(
-      entries
-        .values()
-        .filter(isBefore)
-        .map(({ passedMs }) => passedMs),
-      mark.atMs + viewLagMs,
-    );
+    const passesMs = logs.map((own) => {
+      const { topic = '', partition = 0 } = own[0]?.log ?? {};
+      const end = mark.offsets[partitionName(topic, partition)] ?? 0;
+      return own[countLeading(own, ({ offset }) => offset < end) - 1]?.passedMs ?? -Infinity;
+    });
+    return largestOf(passesMs, mark.atMs + viewLagMs);
   });
 }
 
@@ -87,7 +84,7 @@ function listEndsMs(timeline: Timeline, service: ServiceHistory, entries: readon
  */
 function assignFailures(timeline: Timeline, service: ServiceHistory, logs: readonly (readonly Entry[])[]): void {
   const entries = logs.flat();
-  const endsMs = listEndsMs(timeline, service, entries);
+  const endsMs = listEndsMs(timeline, service, logs);
   const findFailure = (fromMs: number, untilMs: number): number | null => {
     const failure = findFailureAt(timeline, service, untilMs);
     return fromMs <= (endsMs[failure] ?? -Infinity) ? failure : null;

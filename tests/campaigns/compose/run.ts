@@ -228,7 +228,7 @@ async function checkDrill(): Promise<void> {
     container_name: `${shop.name}-database`,
     ports: ['127.0.0.1:29872:80'],
   };
-  shop.write(orders, { db });
+  shop.write({ orders: { ...orders.orders, check: 'none' } }, { db });
   await startUsersProject();
   const before = await shop.describeEngine();
   const drill = start('drill', 'services');
