@@ -26,10 +26,18 @@ test('the output loses long values, secrets and the password of a URL', () => {
   );
 });
 
-test('the output loses the secrets of the shell and of .env, and keeps their other values', () => {
+test('the output loses the secrets of the shell and of .env, and keeps their paths', () => {
   const shell = { SHELL_SECRET: 'from-shell', PWD: '/home/shop', DATABASE_URL: 'postgres://shop:hunter2@db/shop' };
   const mask = createValueMask({}, [shell, { SHELL_SECRET: 'from-file', STORE: 'Host=db;Password=s3cret' }]);
   expect(mask('from-shell from-file /home/shop postgres://shop:hunter2@db/shop s3cret')).toBe(
-    '${SHELL_SECRET} ${SHELL_SECRET} /home/shop postgres://shop:${DATABASE_URL}@db/shop ${STORE}',
+    '${SHELL_SECRET} ${SHELL_SECRET} /home/shop ${DATABASE_URL} ${STORE}',
   );
+});
+
+test('an inherited secret is hidden whatever its name, and the settings of the system stay readable', () => {
+  const secrets = { STRIPE: 'sk_test_4eC39Hq', GH_PAT: 'ghp_16C7e42F292c', HOOK: 'https://hooks.example/T0/B0/x9' };
+  const system = { LANG: 'en_US.UTF-8', USER: 'developer', DB_HOST: 'localhost', HOME: '/home/developer' };
+  const mask = createValueMask({}, [{ ...secrets, ...system }]);
+  expect(mask(Object.values(secrets).join(' '))).toBe('${STRIPE} ${GH_PAT} ${HOOK}');
+  expect(Object.values(system).map(mask)).toEqual(Object.values(system));
 });

@@ -14,6 +14,8 @@ const hiddenLengthMin = 8;
 const secretLengthMin = 3;
 const secretName = /PASS|PWD|SECRET|TOKEN|KEY|CREDENTIAL/i;
 const harmlessName = /^(?:OLD)?PWD$|KEY(?:BOARD|MAP|TIMEOUT)|SERIALIZER/i;
+const systemName = /^(?:npm_|LC_|XDG_|TERM|COLORTERM$|LANG|(?:USER|LOG|HOST)(?:NAME)?$|NODE_ENV$)/;
+const pathOrLoopback = /^(?:[/~]|[A-Za-z]:\\)|^(?:localhost|127\.0\.0\.1)(?::\d+)?$/;
 
 /** Returns the plan with only the names of its variables. A run takes their values from the project file or the shell. */
 export function withoutValues(plan: ProgramPlan): ProgramPlan {
@@ -35,11 +37,13 @@ function listSecrets(name: string, value: string): string[] {
   ];
 }
 
-/** A shell has many harmless values, such as PWD and PATH, so only its secrets are hidden. */
+/** A secret can have any name, so every long value is hidden, except for paths and the settings of the system. */
 function listInheritedSecrets(name: string, value: string): string[] {
   const isSecret = secretName.test(name) && !harmlessName.test(name) && !/^(?:true|false|\d{1,3})$/i.test(value);
   const passwords = value.matchAll(/:\/\/[^:/\s]*:(\S+)@|^[^:/\s]+:(\S+)@tcp\(|(?:password|pwd)=([^;&,\s]+)/gi);
-  return [...(isSecret ? value.split(/\r?\n/) : []), ...passwords.map((groups) => groups.slice(1).join(''))].filter(
+  const isPublic = systemName.test(name) || pathOrLoopback.test(value);
+  const lines = value.split(/\r?\n/).filter(({ length }) => isSecret || (!isPublic && length >= hiddenLengthMin));
+  return [...lines, ...passwords.map((groups) => groups.slice(1).join(''))].filter(
     ({ length }) => length >= secretLengthMin,
   );
 }
