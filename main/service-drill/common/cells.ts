@@ -121,13 +121,17 @@ export function buildCell(subject: DrillSubject, kind: FailureKind, before: Dril
   if (improvement) return toCell(caveat ? 'unchecked' : 'improved', improvement, joinDetails(labels[0], caveat), runId);
   if (worst !== undefined) return describe(worst, joinDetails(labels[1], caveat));
   if (caveat !== undefined) return toCell('unchecked', capitalize(caveat), joinDetails(...labels), runId);
-  const isPauseUnknown =
-    effects.every((each) => each.kind !== 'wait' && each.kind !== 'session') && encounters.some(hasUnknownPause);
-  return toCell('unharmed', labels[0] ?? '', labels[1] ?? (isPauseUnknown ? 'pause unknown' : undefined), runId);
+  return toCell('unharmed', labels[0] ?? '', joinDetails(labels[1], describeUnknownPause(effects, encounters)), runId);
 }
 
-const hasUnknownPause = ({ waitedMs, failure }: Encounter): boolean =>
-  isUnknown(waitedMs) && failure.state === 'finished';
+/** A stated pause must not pass for the longest one while another has no upper bound. */
+function describeUnknownPause(effects: readonly Effect[], encounters: readonly Encounter[]): string | undefined {
+  if (effects.some(({ kind }) => kind === 'session')) return undefined;
+  const open = encounters.filter(({ waitedMs, failure }) => waitedMs.most === null && failure.state === 'finished');
+  const wait = effects.find(({ kind }) => kind === 'wait');
+  if (wait === undefined) return open.some(({ waitedMs }) => isUnknown(waitedMs)) ? 'pause unknown' : undefined;
+  return open.length > 0 && findWorstEncounter(wait)?.waitedMs.most !== null ? 'another pause unknown' : undefined;
+}
 
 const joinDetails = (...details: (string | undefined)[]): string | undefined =>
   details.filter(Boolean).join(', ') || undefined;

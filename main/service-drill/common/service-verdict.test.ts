@@ -49,6 +49,14 @@ function readCut(drill: ServiceDrill, previous: ServiceDrill | null = null) {
   return [rows[0]?.verdict, cell.tone, formatCell(cell)];
 }
 
+test('a short pause does not pass for the longest one while another has no upper bound', () => {
+  const [short, open] = [upTo(4000), atLeast(300)].map((waitedMs) =>
+    buildDrill([{ name: 'shop', ...inCut({ waitedMs }) }]),
+  );
+  const failures = [...short.failures, ...open.failures.filter(({ kind }) => kind === 'cut')];
+  expect(readCut({ ...short, failures })[2]).toBe('paused up to 4 s, another pause unknown');
+});
+
 // prettier-ignore
 test.each<[Omit<ServiceSketch, 'name'>, Partial<DrillCriteria>, ...string[]]>([
   [{}, {}, 'passed', 'unharmed', 'Unharmed'],
