@@ -7,6 +7,7 @@ import { assertDefined } from '../../core/assert.ts';
 import { readProject } from '../../project/read-project.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import { findCommandAddresses } from './command-addresses.ts';
+import { requireIsolation } from './require-isolation.ts';
 import { ServiceConsent } from './service-consent.ts';
 
 function setUp(shell: Record<string, string>) {
@@ -66,4 +67,18 @@ test.each([
   writeFileSync(dotEnv, 'KAFKA_BOOTSTRAP_SERVERS=localhost:9092');
   const found = findCommandAddresses({ command, env: {}, directory: dirname(dotEnv) }, []);
   expect(found.some(({ form }) => form === 'sourced')).toBe(expected);
+});
+
+test('a command that sets a sourced variable again needs no further line in the project file', () => {
+  const { dotEnv } = setUp({});
+  writeFileSync(dotEnv, 'SHOP_BROKERS=localhost:9092\nSHOP_DB=postgres://db.example.com/shop');
+  const command = '. ./.env; export SHOP_BROKERS={bootstrap} SHOP_DB=postgres://localhost/shop; node a.js';
+  expect(findCommandAddresses({ command, env: {}, directory: dirname(dotEnv) }, [])).toEqual([]);
+});
+
+test('the advice for a sourced database does not name the project file, which the .env would override', () => {
+  const found = [{ service: 'shop', variable: 'SHOP_DB', kind: 'database', form: 'sourced' }] as const;
+  expect(() => requireIsolation(found, { allowsExternal: false })).toThrow(
+    /SHOP_DB\. Set the value in the command, after it has loaded the \.env file, or add --allow-external\.$/,
+  );
 });

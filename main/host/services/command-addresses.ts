@@ -29,14 +29,18 @@ const describeSurroundings = (ownPorts: readonly number[]): Surroundings => ({
 const readOwnDotEnv = (...folders: string[]): Variables =>
   omit(readDotEnv(...folders), (_, value) => isForContainers(value));
 
-/** Leaves out the variables that the command sets again afterwards. */
-function readSourced(command: CommandService['command'], directory: string): Variables {
+/** A variable that the command sets again afterwards is in `replaced`, and no longer in `kept`. */
+function readSourced(command: CommandService['command'], directory: string): { kept: Variables; replaced: Variables } {
   const text = [command].flat().join(' ');
   const entries = text.matchAll(sourcedFile).flatMap(({ 1: folder = '', index }) => {
     const isSetLater = (name: string): boolean => new RegExp(`\\b${RegExp.escape(name)}=`).test(text.slice(index));
-    return Object.entries(omit(readOwnDotEnv(directory, folder), isSetLater));
+    return Object.entries(readOwnDotEnv(directory, folder)).map((entry) => ({ entry, isKept: !isSetLater(entry[0]) }));
   });
-  return Object.fromEntries(entries);
+  const { kept = [], replaced = [] } = Object.groupBy(entries, ({ isKept }) => (isKept ? 'kept' : 'replaced'));
+  return {
+    kept: Object.fromEntries(kept.map(({ entry }) => entry)),
+    replaced: Object.fromEntries(replaced.map(({ entry }) => entry)),
+  };
 }
 
 /** Lists the variables of a folder's `.env` that name other brokers, even if the process's own variables override them. */
@@ -55,10 +59,11 @@ export function findCommandAddresses(
 ): InheritedAddress[] {
   const { env, inheritedEnv = {}, directory, command = [] } = service;
   const chosen = addAddressVariables(env, { bootstrap: '{bootstrap}', ...(hasRegistry && { registry: '{registry}' }) });
-  const sourced = readSourced(command, directory);
+  const { kept: sourced, replaced } = readSourced(command, directory);
   // Libraries such as dotenv load this file, and let the process's own variables win.
-  const inherited = omit({ ...readOwnDotEnv(directory), ...listInheritedVariables() }, (name) =>
-    Object.hasOwn(chosen, name),
+  const inherited = omit(
+    { ...readOwnDotEnv(directory), ...listInheritedVariables() },
+    (name) => Object.hasOwn(chosen, name) || Object.hasOwn(replaced, name),
   );
   const expanded = omit(env, (name) => !Object.hasOwn(inheritedEnv, name));
   const found = findInheritedAddresses({ ...inherited, ...expanded, ...sourced }, describeSurroundings(ownPorts));

@@ -25,9 +25,9 @@ export function requireIsolation(
 ): void {
   const refusals = listBrokerRefusals(found);
   const external = allowsExternal ? [] : listExternal(found);
-  if (external.length > 0)
-    refusals.push(
-      `${describeExternalVariables(external)} Write the value out under "env" in the project file, or add --allow-external.`,
-    );
+  const advice = found.some(({ kind, form }) => kind === 'database' && form === 'sourced')
+    ? 'Set the value in the command, after it has loaded the .env file'
+    : 'Write the value out under "env" in the project file';
+  if (external.length > 0) refusals.push(`${describeExternalVariables(external)} ${advice}, or add --allow-external.`);
   if (refusals.length > 0) throw new ClusterError('SERVICE_NOT_STARTED', refusals.join('\n'));
 }
