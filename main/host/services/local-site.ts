@@ -100,6 +100,7 @@ export function createLocalSite(options: LocalSiteOptions): ServiceSite & {
       const isConfined = 'COMPOSE_FILE' in composeVariables && !options.allowsExternal;
       const escape = isConfined ? findProjectEscape(toCommandText(command)) : null;
       if (escape !== null) throw new ClusterError('SERVICE_NOT_STARTED', `Its command ${escape}`);
+      if ('COMPOSE_FILE' in composeVariables) await containers.awaitIsolation();
       for (const placeholder of listPlaceholders([command, Object.values(env)].flat())) {
         const need = optionalPlaceholders.get(placeholder);
         if (need !== undefined && !(placeholder in valuesOf(name, 1)))

@@ -79,6 +79,8 @@ export class ContainerSite {
   readonly #previews = new Map<string, Promise<ComposeProject | null>>();
   /** The addresses with which the containers of each service were last created. */
   readonly #inherited = new Map<string, readonly InheritedAddress[]>();
+  /** Each start has a promise here until it has isolated the project, or has been refused. */
+  readonly #isolations = new Set<Promise<void>>();
   #lastCreation: Promise<unknown> = Promise.resolve();
 
   constructor(options: ContainerSiteOptions) {
@@ -131,6 +133,28 @@ export class ContainerSite {
 
   /** Resolves when the dependencies are ready, and the service's containers exist. Rejects with a complete sentence. */
   async prepare(service: ComposeService, report: StartReport, peers: DeclaredPeers): Promise<PreparedContainers> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#isolations.add(promise);
+    try {
+      return await this.#prepare(service, report, peers, resolve);
+    } finally {
+      resolve();
+      this.#isolations.delete(promise);
+    }
+  }
+
+  /** A command that starts together with the containers waits for this, because its `docker compose` would fail. */
+  async awaitIsolation(): Promise<void> {
+    await new Promise<void>((resolve) => void this.#options.runtime.clock.soon(resolve));
+    await Promise.all(this.#isolations);
+  }
+
+  async #prepare(
+    service: ComposeService,
+    report: StartReport,
+    peers: DeclaredPeers,
+    onIsolated: () => void,
+  ): Promise<PreparedContainers> {
     await this.#awaitEarlierWatchdog(report);
     const key = JSON.stringify(service.compose.files);
     const others = peers.list().filter(({ name }) => name !== service.name);
@@ -151,6 +175,7 @@ export class ContainerSite {
       const { inherited, refusal } = this.#findAddresses(start.project, service);
       if (refusal !== null) throw notStarted(refusal);
       await this.#requireSafe(start.project, service);
+      onIsolated();
       this.#inherited.set(service.name, inherited);
       this.#noteIsolation(start, service.compose.service);
       await this.#startDependencies(start, service.compose.service);

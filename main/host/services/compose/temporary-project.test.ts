@@ -142,6 +142,16 @@ test('a command’s “docker compose” gets the temporary project with its iso
   expect(setUp(orders).containers.listVariables(services)).toEqual({});
 });
 
+test('a command that starts together with the containers waits until their project is isolated', async () => {
+  const { world, manager, containers, disk, begin, settle } = setUp(orders, { isTemporary: true });
+  const { started } = await begin();
+  await world.runUntil(() => manager.findRunner('orders')?.view.state === 'starting');
+  expect(disk.exists('/cluster/highwater/compose/isolation.yaml')).toBe(false);
+  const isIsolated = containers.awaitIsolation().then(() => disk.exists('/cluster/highwater/compose/isolation.yaml'));
+  expect(await settle(isIsolated)).toBe(true);
+  await settle(started);
+});
+
 test('a dependency gets an address of the cluster, because the user’s broker may hold the old port', async () => {
   const { settingsOf } = await startTemporary(orders, { db: client() });
   expect(settingsOf('db').environment).toEqual({ BROKERS: 'shared:1' });
