@@ -270,7 +270,7 @@ export class ServiceDrillRun {
   }
 
   /** Writes the copies of inputs. They come after all other counts, because every reader handles them again. */
-  async #ask(): Promise<void> {
+  async #ask(services = this.#observer.services): Promise<void> {
     const observer = this.#observer;
     const { results, recorder, watcher, drill } = observer;
     const { copiesFor = [] } = drill.criteria;
@@ -279,18 +279,22 @@ export class ServiceDrillRun {
       watcher.services.every(
         ({ name, readTopics, endedMs }) => !readTopics.has(topic) || endedMs !== null || copiesFor.includes(name),
       );
-    const asked = observer.services.filter((service) => {
+    const asked = services.filter((service) => {
       const topics = new Set(results.findJudgement(service)?.copies.map(({ topic }) => topic));
       return topics.size > 0 && service.endedMs === null && topics.values().every(isAllowed);
     });
     if (asked.length === 0) return;
     observer.update({ phase: 'asking' });
-    observer.update({ copyCount: await observer.watchDuring(results.writeCopies(asked)) });
+    const writtenCount = await observer.watchDuring(results.writeCopies(asked));
+    observer.update({ copyCount: (drill.copyCount ?? 0) + writtenCount });
     const mark = await passMark(observer, { failure: null, services: asked });
     const patienceMs = Math.max(...asked.map((each) => results.findJudgement(each)?.patienceMs ?? 0));
     await observer.watchUnlessInterrupted(patienceMs, () => false);
+    const unasked = asked.filter((each) => recorder.recordOf(each).copies === null);
     for (const service of asked)
       if (listUnpassed(recorder.timeline, recorder.describe(service), mark, mark.untilMs).length === 0)
         await observer.watchDuring(results.readCopies(service));
+    // A first copy without a result leads to the others.
+    if (!observer.isInterrupted) await this.#ask(unasked.filter((each) => recorder.recordOf(each).copies !== null));
   }
 }

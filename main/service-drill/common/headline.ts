@@ -278,7 +278,7 @@ const describeGrowth = ({ grownFrom }: ServiceDrill): string | false =>
 
 const describeCopyCount = ({ copyCount }: ServiceDrill): string | false =>
   copyCount !== undefined &&
-  `To tell a filter from a loss, the drill wrote ${formatCount(copyCount)} copies of inputs at its end.`;
+  `To tell a filter from a loss, the drill wrote ${copyCount === 1 ? 'one copy of an input' : `${formatCount(copyCount)} copies of inputs`} at its end.`;
 
 export function describeDrill(drill: ServiceDrill): DrillHeadline {
   if (drill.phase === 'over') {

@@ -84,20 +84,30 @@ export function wentMissingTwice(timeline: Timeline, missing: readonly Entry[]):
  * Returns the inputs to write once more, some of them several times. The skipped ones show a service that skips at
  * random, and the answered ones a service that ignores an id that it has seen.
  */
-export function chooseCopies({ entries }: Ledger, { missing, skipped }: Unanswered): Entry[] {
-  if (missing.length === 0) return [];
-  const length = skipped.length === 0 ? 0 : Math.max(controlSize, missing.length);
-  const controls = Array.from({ length }, (_, index) => skipped[index % skipped.length] ?? []).flat();
+export function chooseCopies(
+  { entries }: Ledger,
+  { missing, skipped }: Unanswered,
+  earlier: ServiceHistory['copies'],
+): Entry[] {
+  if (missing.length === 0 || earlier === 'compacted') return [];
   // A repeated effect outside Kafka is either harmful or invisible, so only results in topics serve as a control.
-  const answered = entries.filter(
-    ({ failure, idCount, results }) =>
-      failure === null && idCount > 0 && results.some(({ sink }) => sink !== checkSink),
-  );
-  return [
-    ...missing,
-    ...controls,
-    ...answered.toSorted((one, other) => one.passedMs - other.passedMs).slice(-controlSize),
-  ];
+  const answered = entries
+    .filter(
+      ({ failure, idCount, results }) =>
+        failure === null && idCount > 0 && results.some(({ sink }) => sink !== checkSink),
+    )
+    .toSorted((one, other) => one.passedMs - other.passedMs)
+    .slice(-controlSize);
+  if (skipped.length > 0) {
+    const length = Math.max(controlSize, missing.length);
+    const controls = Array.from({ length }, (_, index) => skipped[index % skipped.length] ?? []).flat();
+    return earlier === null ? [...missing, ...controls, ...answered] : [];
+  }
+  // Here copies can only clear a filter that rarely skips, and one result rules that out. So a single copy comes first.
+  if (answered.length === 0) return [];
+  if (earlier === null) return missing.slice(0, 1);
+  const isDecided = selectCopied(missing, earlier.answered).length + selectCopied(answered, earlier.written).length > 0;
+  return isDecided ? [] : [...missing, ...answered];
 }
 
 export type ResultOutcome =

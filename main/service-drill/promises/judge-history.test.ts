@@ -113,6 +113,26 @@ test('a copy that gets a result proves no loss without a control', () => {
   expect(judgeHistory(buildTimeline([freeze]), service).results.doubt).toBe('once');
 });
 
+test('a service that skips nothing in calm times gets one copy, and the others only if that has no result', () => {
+  const timeline = buildTimeline([freeze, freeze]);
+  const judge = (written: number[] | null, answered: number[] = []) => {
+    const copies = written && { written: { 'orders-0': written }, answered: { 'orders-0': answered } };
+    const judgement = judgeHistory(timeline, buildService({ sinks: without(100, 101, 200) }, { copies }));
+    return { inputs: judgement.results.inputs, offsets: judgement.copies.map(({ offset }) => offset) };
+  };
+  expect(judge(null).offsets).toEqual([100]);
+  expect(judge([100], [100])).toMatchObject({
+    offsets: [],
+    inputs: { isCertain: true, failures: [{ count: 2 }, { count: 1 }] },
+  });
+  const { offsets } = judge([100]);
+  expect([offsets.slice(0, 3), offsets.length]).toEqual([[100, 101, 200], 23]);
+  expect(judge(offsets, offsets.slice(3))).toMatchObject({
+    offsets: [],
+    inputs: { failures: [{ count: 0 }, { count: 0 }] },
+  });
+});
+
 test('inputs that are missing only if they came late may have been filtered by age', () => {
   const service = buildService({
     delayMs: afterFailover,

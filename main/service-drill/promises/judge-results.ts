@@ -159,7 +159,7 @@ function judgeIds(subject: Subject, ledger: Ledger, skips: readonly Entry[]): Re
     results: { ...held.results, ...(reading.reorderedCount > 0 && { reorderedCount: reading.reorderedCount }) },
     effects: [...held.effects, ...countRepeats(subject, ledger)],
     repeat: held.repeat,
-    copies: service.copies === null ? chooseCopies(ledger, { ...all, missing }).map(toPlace) : [],
+    copies: chooseCopies(ledger, { ...all, missing }, service.copies).map(toPlace),
     awaitsResults: all.awaited.length > 0,
     patienceMs: choosePatienceMs(ledger.lagMs),
   };
