@@ -142,6 +142,7 @@ export const commands = {
       'no-cluster': flagOption('opens the app without starting a cluster'),
       'cluster-port': brokerPort,
       ...upOptions,
+      'replace-containers': replaceContainersOption,
       port: valueOption('PORT', "port of the app (default: a free one); --cluster-port sets the brokers' ports"),
       ui: flagOption('has no effect: this command always serves the app'),
     },

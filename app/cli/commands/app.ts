@@ -91,7 +91,8 @@ async function runApp(parsed: ArgumentsOf<'app'>): Promise<number> {
     if (ready !== null) {
       const { readyMs } = ready;
       printStartupWarnings(engine, given, '--cluster-port');
-      if (parsed.values.services === true) await engine.declaredServices.startWithConsent();
+      if (parsed.values.services === true)
+        await engine.declaredServices.startWithConsent(async () => parsed.values['replace-containers'] === true);
       console.log(
         asJson
           ? formatClusterReadyJson(engine, readyMs, ui.url)
