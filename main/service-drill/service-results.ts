@@ -48,6 +48,7 @@ export class ServiceResults {
   /** The ids of the inputs that a judgement lists. They are content, and so not part of the history. */
   readonly #keys = new Map<string, string | undefined>();
   #startOffsets: Offsets = {};
+  #startMs = 0;
   #latestEnds: Offsets = {};
 
   constructor(environment: ServiceDrillEnvironment, recorder: HistoryRecorder, signal: AbortSignal) {
@@ -71,6 +72,7 @@ export class ServiceResults {
       );
     });
     this.#startOffsets = Object.fromEntries(logs.map((log) => [nameRange(log), log.until]));
+    this.#startMs = this.#recorder.nowMs;
   }
 
   /** Call this while the cluster is healthy. */
@@ -128,7 +130,7 @@ export class ServiceResults {
       // An interrupted reading is no evidence about the service.
       if (this.#signal.aborted) return;
       const record = this.#recorder.recordOf(service);
-      record.reading = { ...reading, atMs };
+      record.reading = { ...reading, atMs, sinceMs: this.#startMs };
       const topics = [...new Set(reading.logs.map(({ topic }) => topic))];
       if (await this.#retry(() => hasCompactedTopic(this.#environment.client, topics))) record.copies = 'compacted';
       this.#recordCounts.set(service, recordCount);

@@ -80,6 +80,8 @@ export type InputLog = {
 /** The inputs and results of a service, as far as the logs and its `check` had them at one time. */
 export type Reading = {
   readonly atMs: number;
+  /** The results that were written before this time are not read. */
+  readonly sinceMs?: number;
   readonly logs: readonly InputLog[];
   /** The reason why its results could not be read. `logs` then has only the inputs, or nothing. */
   readonly obstacle?: ComparisonObstacle;

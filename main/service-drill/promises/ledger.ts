@@ -113,9 +113,11 @@ function assignFailures(timeline: Timeline, service: ServiceHistory, logs: reado
 
 export function buildLedger(timeline: Timeline, service: ServiceHistory): Ledger {
   const usesCommits = commitsRegularly(timeline, service);
+  const isInView = ({ results, fetchesMs: [fetchedMs = Infinity] }: Entry): boolean =>
+    results.length > 0 || fetchedMs >= (service.reading?.sinceMs ?? 0);
   const logs = (service.reading?.logs ?? []).map((log) => {
     const partition = service.partitions[partitionName(log.topic, log.partition)];
-    return partition === undefined ? [] : listEntries(log, partition, usesCommits);
+    return partition === undefined ? [] : listEntries(log, partition, usesCommits).filter(isInView);
   });
   assignFailures(timeline, service, logs);
   const entries = logs.flat();
