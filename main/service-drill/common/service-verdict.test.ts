@@ -50,9 +50,8 @@ function readCut(drill: ServiceDrill, previous: ServiceDrill | null = null) {
 }
 
 test('a short pause does not pass for the longest one while another has no upper bound', () => {
-  const [short, open] = [upTo(4000), atLeast(300)].map((waitedMs) =>
-    buildDrill([{ name: 'shop', ...inCut({ waitedMs }) }]),
-  );
+  const short = buildDrill([{ name: 'shop', ...inCut({ waitedMs: upTo(4000) }) }]);
+  const open = buildDrill([{ name: 'shop', ...inCut({ waitedMs: atLeast(300) }) }]);
   const failures = [...short.failures, ...open.failures.filter(({ kind }) => kind === 'cut')];
   expect(readCut({ ...short, failures })[2]).toBe('paused up to 4 s, another pause unknown');
 });
